@@ -31,9 +31,6 @@ impl Fault {
 /// The timeout for an answer, in seconds. Judging takes about 1 s; the rest is headroom for slow machines. `cargo
 /// learn` kills the test process after 20 s.
 pub const TIMEOUT_S: u64 = 16;
-/// The former name of [`TIMEOUT_S`].
-#[deprecated(note = "renamed to `TIMEOUT_S`")]
-pub const PATIENCE_S: u64 = TIMEOUT_S;
 /// How often to poll the watchdog.
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 

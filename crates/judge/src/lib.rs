@@ -4,7 +4,7 @@
 //! |---|---|
 //! | predict | [`predict`]: the [worksheet](mod@worksheet) against the simulator's values |
 //! | calculate | [`formula`]: cases with known results, and the mistakes that a result gives away |
-//! | choose, operate | [`trial`]: objectives and misconceptions on pooled runs; [`claim`]: the reasoning |
+//! | choose, operate | [`trial`]: objectives and misconceptions on pooled runs |
 //! | attack | [`attack`]: the effect of a fault scenario on two candidates |
 //!
 //! [`stats`] estimates sampling noise, so that a result near its limit gets more runs. [`register`] is a
@@ -34,15 +34,12 @@
 //! assert_eq!(verdict.belief.as_deref(), Some("adds_chances"));
 //! ```
 
-mod aliases;
 pub mod attack;
 pub mod calibration;
 pub mod capture;
-pub mod claim;
 pub mod example;
 pub mod formula;
 pub mod guard;
-pub mod number;
 pub mod objective;
 pub mod pool;
 pub mod predict;
@@ -61,8 +58,6 @@ pub mod worksheet;
 // Recent Cargo warns about a dependency that no code names.
 use workspace_hack as _;
 
-#[doc(hidden)]
-pub use aliases::{patience, scatter};
 pub use objective::{Bound, at_least, at_most};
 pub use report::Report;
 pub use units::{Percent, percent};

@@ -47,7 +47,7 @@ pub struct Report {
     /// What the runs showed.
     #[serde(default)]
     pub evidence: Findings,
-    /// The first case that a formula got wrong, or the first wrong part of a claim.
+    /// The first case that a formula got wrong.
     #[serde(default)]
     pub failed_part: Option<String>,
     /// The message with which the learner's code panicked.
@@ -230,7 +230,7 @@ pub struct Uncertainty {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Findings {
-    /// The seeds of the pooled runs. Claims list none, because each part of a claim has its own runs.
+    /// The seeds of the pooled runs.
     pub seeds: Vec<u64>,
     /// The seeds of the runs that miss the limit of the first unmet objective on their own.
     pub failing_seeds: Vec<u64>,

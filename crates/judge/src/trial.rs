@@ -19,9 +19,6 @@ use crate::worksheet::Axis;
 use serde::Serialize;
 use unfinished::Unfinished;
 
-#[doc(hidden)]
-pub use crate::aliases::Belief;
-
 /// A quantity that an answer is judged on. Two objectives are the same when their keys are.
 #[derive(Debug)]
 pub struct Objective {

@@ -19,8 +19,6 @@ pub enum Kind {
     Belief,
     /// An objective is not met and no misconception was diagnosed, so the verdict describes what was measured.
     Trade,
-    /// The answer works, but its claim is wrong.
-    Claim,
     /// Nothing is committed yet.
     Uncommitted,
     /// A prediction missed, and the learner has not yet chosen the mechanism that explains it.
@@ -38,7 +36,6 @@ impl Kind {
     pub fn head(self) -> &'static str {
         match self {
             Kind::Trade => "you traded",
-            Kind::Claim => "your claim",
             Kind::Unexplained => "explained so far",
             _ => "your answer acts as if",
         }
@@ -120,10 +117,6 @@ pub struct TestId {
     /// Test: the name libtest gives the thread, or file and line where there is none.
     pub test: String,
 }
-
-/// The former name of [`TestId`].
-#[deprecated(note = "renamed to `TestId`")]
-pub type Place = TestId;
 
 impl TestId {
     /// Identifies the test that called a `#[track_caller]` function, or the one being [captured](crate::capture).
@@ -233,11 +226,7 @@ impl Verdict {
         };
         [
             ("observed", &self.observed),
-            // Workbooks written for the label of earlier releases begin this sentence with "that".
-            (
-                self.diagnosis_label(None, false),
-                self.assumes.strip_prefix("that ").unwrap_or(&self.assumes),
-            ),
+            (self.diagnosis_label(None, false), &self.assumes),
             (third_label, &self.instead),
             ("ask yourself", &self.ask),
             ("replay", &self.replay),
@@ -389,11 +378,9 @@ mod tests {
             ("step5_attack", "your attack acts as if chances add up"),
             ("homework", "your answer acts as if chances add up"),
         ] {
-            for sentence in ["chances add up", "that chances add up"] {
-                let mut v = Verdict::fail("02-x", &TestId { step: step.into(), test: "t".into() }, Kind::Belief);
-                v.assumes = sentence.into();
-                assert!(v.to_string().contains(expected), "{v}");
-            }
+            let mut v = Verdict::fail("02-x", &TestId { step: step.into(), test: "t".into() }, Kind::Belief);
+            v.assumes = "chances add up".into();
+            assert!(v.to_string().contains(expected), "{v}");
         }
     }
 

@@ -190,11 +190,5 @@ pub static DEPENDENCIES: Model = Model {
     },
 };
 
-/// Former name of [`from_mtbf`].
-#[deprecated(note = "renamed to `from_mtbf`")]
-pub fn of_repair(between: f64, repair: f64) -> f64 {
-    from_mtbf(between, repair)
-}
-
 #[cfg(test)]
 mod tests;

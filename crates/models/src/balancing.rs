@@ -261,24 +261,6 @@ pub static MOVED: Model = Model {
     },
 };
 
-/// Former name of [`least_connections_share`].
-#[deprecated(note = "renamed to `least_connections_share`")]
-pub fn equal_open_share(servers: u32, usual: f64, odd: f64) -> f64 {
-    least_connections_share(servers, usual, odd)
-}
-
-/// Former name of [`idle_server_share`].
-#[deprecated(note = "renamed to `idle_server_share`")]
-pub fn drawn_share(servers: u32, drawn: u32, busy: f64) -> f64 {
-    idle_server_share(servers, drawn, busy)
-}
-
-/// Former name of [`max_load_excess`].
-#[deprecated(note = "renamed to `max_load_excess`")]
-pub fn fullest(backends: f64, keys: f64) -> f64 {
-    max_load_excess(backends, keys)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

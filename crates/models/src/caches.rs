@@ -132,12 +132,6 @@ pub static REFILL: Model = Model {
     },
 };
 
-/// Former name of [`warm_up_time`].
-#[deprecated(note = "renamed to `warm_up_time`")]
-pub fn warming(content: f64, requests: f64, hits: f64) -> f64 {
-    warm_up_time(content, requests, hits)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

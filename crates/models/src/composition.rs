@@ -283,18 +283,6 @@ pub static MOVED: Model = Model {
     },
 };
 
-/// Former name of [`erlang_survival`].
-#[deprecated(note = "renamed to `erlang_survival`")]
-pub fn later_than(n: u32, time: f64) -> f64 {
-    erlang_survival(n, time)
-}
-
-/// Former name of [`transfer_cost`].
-#[deprecated(note = "renamed to `transfer_cost`")]
-pub fn moved(out: f64, out_price: f64, crossing: f64, end_price: f64) -> (f64, f64) {
-    transfer_cost(out, out_price, crossing, end_price)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

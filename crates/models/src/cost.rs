@@ -201,12 +201,6 @@ pub static OWNING: Model = Model {
     },
 };
 
-/// Former name of [`ownership_cost`].
-#[deprecated(note = "renamed to `ownership_cost`")]
-pub fn owning(price: f64, months: f64, energy: f64, energy_price: f64) -> (f64, f64) {
-    ownership_cost(price, months, energy, energy_price)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -127,12 +127,6 @@ pub static OBJECTS: Model = Model {
     },
 };
 
-/// Former name of [`copyset_loss_probability`].
-#[deprecated(note = "renamed to `copyset_loss_probability`")]
-pub fn set_lost(nodes: f64, replicas: f64, lost: f64) -> f64 {
-    copyset_loss_probability(nodes, replicas, lost)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -147,7 +147,7 @@ pub static MODELS: &[&Model] = &[
     &cost::INTEREST,
     &cost::ELASTIC,
     &overload::AMPLIFICATION,
-    &overload::TRIES,
+    &overload::ATTEMPTS,
     &overload::DRAIN,
     &overload::STABLE_LOAD,
     &overload::USEFUL_QUEUE,

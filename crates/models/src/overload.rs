@@ -22,12 +22,12 @@ pub fn amplification(layers: u32, tries_each: u32) -> f64 {
 ///
 /// Source: arithmetic, a geometric sum.
 pub fn expected_attempts(fails: f64, retries: u32) -> f64 {
-    let tries = f64::from(retries) + 1.0;
+    let attempts = f64::from(retries) + 1.0;
     if fails >= 1.0 {
-        return tries;
+        return attempts;
     }
     // `log1p` and `expm1` preserve precision when almost every attempt fails.
-    libm::expm1(tries * libm::log1p(fails - 1.0)) / (fails - 1.0)
+    libm::expm1(attempts * libm::log1p(fails - 1.0)) / (fails - 1.0)
 }
 
 /// The fraction of requests whose attempts all fail, under the assumptions of [`expected_attempts`].
@@ -42,8 +42,8 @@ pub fn all_fail(fails: f64, retries: u32) -> f64 {
 ///
 /// # Errors
 /// If load is at or above capacity, so the backlog never drains.
-pub fn drain_time(backlog: f64, capacity: f64, arrivals: f64, tries: f64) -> Result<f64, String> {
-    let comes = arrivals * tries;
+pub fn drain_time(backlog: f64, capacity: f64, arrivals: f64, attempts: f64) -> Result<f64, String> {
+    let comes = arrivals * attempts;
     if comes >= capacity {
         return Err(format!(
             "the load is {comes:.1} calls/s and capacity is {capacity:.1} calls/s, so the backlog never drains"
@@ -57,8 +57,8 @@ pub fn drain_time(backlog: f64, capacity: f64, arrivals: f64, tries: f64) -> Res
 ///
 /// Source: Bronson et al., *Metastable Failures in Distributed Systems*, HotOS 2021, section 2.1 (150/s for 300/s and
 /// one retry).
-pub fn stable_load(capacity: f64, tries: f64) -> f64 {
-    capacity / tries
+pub fn stable_load(capacity: f64, attempts: f64) -> f64 {
+    capacity / attempts
 }
 
 /// The longest FIFO queue whose last call completes within `timeout` seconds, given `capacity` calls per second and
@@ -82,7 +82,7 @@ pub fn useful_queue(timeout: f64, capacity: f64, service: f64) -> Result<f64, St
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Budgeted {
     /// Mean number of attempts.
-    pub tries: f64,
+    pub attempts: f64,
     /// The success rate.
     pub succeed: f64,
 }
@@ -92,11 +92,11 @@ pub struct Budgeted {
 ///
 /// Source: Beyer et al. (eds), *Site Reliability Engineering*, 2016, chapter 21 (3 attempts: nearly 3 times the load;
 /// with a budget of 10%, 1.1 times).
-pub fn budgeted(fails: f64, tries: u32, budget: f64) -> Budgeted {
-    let wanted = expected_attempts(fails, tries.saturating_sub(1));
+pub fn budgeted(fails: f64, attempts: u32, budget: f64) -> Budgeted {
+    let wanted = expected_attempts(fails, attempts.saturating_sub(1));
     let made = wanted.min(1.0 + budget);
     // Every attempt is equally likely to succeed, and at most one per request does.
-    Budgeted { tries: made, succeed: made * (1.0 - fails) }
+    Budgeted { attempts: made, succeed: made * (1.0 - fails) }
 }
 
 /// Calls per second under client-side throttling, by outcome.
@@ -158,13 +158,13 @@ pub static AMPLIFICATION: Model = Model {
         out("one_layer", "Attempts if only one layer retries", "", 0),
     ],
     run: |values| {
-        let [layers, tries] = exactly(values)?;
-        Ok(vec![amplification(layers as u32, tries as u32), tries])
+        let [layers, attempts] = exactly(values)?;
+        Ok(vec![amplification(layers as u32, attempts as u32), attempts])
     },
 };
 
 /// `overload.tries`
-pub static TRIES: Model = Model {
+pub static ATTEMPTS: Model = Model {
     id: "overload.tries",
     title: "How many attempts does a request make?",
     tex: r"E = \frac{1-p^{\,r+1}}{1-p}, \qquad P(\text{all fail}) = p^{\,r+1}",
@@ -186,8 +186,12 @@ pub static TRIES: Model = Model {
     run: |values| {
         let [percent, retries] = exactly(values)?;
         let (fails, retries) = (percent / 100.0, retries as u32);
-        let tries = expected_attempts(fails, retries);
-        Ok(vec![tries, (tries - 1.0) * 100.0, all_fail(fails, retries) * 100.0])
+        let attempts = expected_attempts(fails, retries);
+        Ok(vec![
+            attempts,
+            (attempts - 1.0) * 100.0,
+            all_fail(fails, retries) * 100.0,
+        ])
     },
 };
 
@@ -215,8 +219,8 @@ pub static DRAIN: Model = Model {
         out("nothing_arrives", "Time to drain with no new arrivals", "s", 1),
     ],
     run: |values| {
-        let [backlog, capacity, arrivals, tries] = exactly(values)?;
-        let seconds = drain_time(backlog, capacity, arrivals, tries)?;
+        let [backlog, capacity, arrivals, attempts] = exactly(values)?;
+        let seconds = drain_time(backlog, capacity, arrivals, attempts)?;
         Ok(vec![seconds, seconds * capacity, backlog / capacity])
     },
 };
@@ -251,11 +255,11 @@ pub static STABLE_LOAD: Model = Model {
         out("spare", "Retry rate that spare capacity can absorb", "per second", 1),
     ],
     run: |values| {
-        let [capacity, tries, load] = exactly(values)?;
+        let [capacity, attempts, load] = exactly(values)?;
         Ok(vec![
-            stable_load(capacity, tries),
-            100.0 / tries,
-            load * tries,
+            stable_load(capacity, attempts),
+            100.0 / attempts,
+            load * attempts,
             (capacity - load).max(0.0),
         ])
     },
@@ -313,10 +317,10 @@ pub static BUDGET_GROWTH: Model = Model {
         out("success", "Success rate with the budget", "%", 2),
     ],
     run: |values| {
-        let [percent, tries, budget] = exactly(values)?;
-        let (fails, tries, budget) = (percent / 100.0, tries as u32, budget / 100.0);
-        let free = budgeted(fails, tries, f64::INFINITY);
-        let with = budgeted(fails, tries, budget);
+        let [percent, attempts, budget] = exactly(values)?;
+        let (fails, attempts, budget) = (percent / 100.0, attempts as u32, budget / 100.0);
+        let free = budgeted(fails, attempts, f64::INFINITY);
+        let with = budgeted(fails, attempts, budget);
         // A fraction b of all attempts is b / (1 − b) of first attempts.
         let of_first = if budget < 1.0 {
             budget / (1.0 - budget)
@@ -324,9 +328,9 @@ pub static BUDGET_GROWTH: Model = Model {
             f64::INFINITY
         };
         Ok(vec![
-            free.tries,
-            with.tries,
-            budgeted(fails, tries, of_first).tries,
+            free.attempts,
+            with.attempts,
+            budgeted(fails, attempts, of_first).attempts,
             free.succeed * 100.0,
             with.succeed * 100.0,
         ])
@@ -458,18 +462,6 @@ pub static BACKOFF: Model = Model {
         Ok(vec![(trying + pauses) / 1e3, (trying + pauses / 2.0) / 1e3, last / 1e3])
     },
 };
-
-/// Former name of [`expected_attempts`].
-#[deprecated(note = "renamed to `expected_attempts`")]
-pub fn expected_tries(fails: f64, retries: u32) -> f64 {
-    expected_attempts(fails, retries)
-}
-
-/// Former name of [`max_backoff`].
-#[deprecated(note = "renamed to `max_backoff`")]
-pub fn longest_pause(base: f64, cap: f64, retry: u32) -> f64 {
-    max_backoff(base, cap, retry)
-}
 
 #[cfg(test)]
 mod tests;

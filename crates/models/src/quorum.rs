@@ -162,12 +162,6 @@ pub static ZONES: Model = Model {
     },
 };
 
-/// Former name of [`quorum_probability`].
-#[deprecated(note = "renamed to `quorum_probability`")]
-pub fn answered(replicas: u32, needed: u32, each: f64) -> f64 {
-    quorum_probability(replicas, needed, each)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

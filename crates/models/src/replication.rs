@@ -109,17 +109,5 @@ pub static PHI: Model = Model {
     },
 };
 
-/// Former name of [`gossip_rounds`].
-#[deprecated(note = "renamed to `gossip_rounds`")]
-pub fn all_know(members: f64) -> f64 {
-    gossip_rounds(members)
-}
-
-/// Former name of [`probe_probability`].
-#[deprecated(note = "renamed to `probe_probability`")]
-pub fn probed(members: f64) -> f64 {
-    probe_probability(members)
-}
-
 #[cfg(test)]
 mod tests;

@@ -222,18 +222,6 @@ pub static LOSSES: Model = Model {
     },
 };
 
-/// Former name of [`effective_replication_factor`].
-#[deprecated(note = "renamed to `effective_replication_factor`")]
-pub fn effective_copies(replicas: f64, data: f64, parity: f64) -> f64 {
-    effective_replication_factor(replicas, data, parity)
-}
-
-/// Former name of [`copy_time`].
-#[deprecated(note = "renamed to `copy_time`")]
-pub fn copying(amount: f64, streams: f64, speed: f64) -> f64 {
-    copy_time(amount, streams, speed)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

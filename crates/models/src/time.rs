@@ -226,11 +226,5 @@ pub static LEASE_TRAFFIC: Model = Model {
     },
 };
 
-/// Former name of [`max_lease_duration`].
-#[deprecated(note = "renamed to `max_lease_duration`")]
-pub fn longest_fence(waits: f64, slow: f64, fast: f64, late: f64) -> Result<f64, String> {
-    max_lease_duration(waits, slow, fast, late)
-}
-
 #[cfg(test)]
 mod tests;

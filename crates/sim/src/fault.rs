@@ -261,19 +261,6 @@ impl fmt::Display for Schedule {
 }
 
 // The enums are re-exported because `use What::*` does not work through a type alias.
-/// Former name of [`FaultKind`].
-#[deprecated(note = "renamed to `FaultKind`")]
-pub use FaultKind as What;
-/// Former name of [`FaultTarget`].
-#[deprecated(note = "renamed to `FaultTarget`")]
-pub use FaultTarget as Who;
-/// Former name of [`FaultTemplate`].
-#[deprecated(note = "renamed to `FaultTemplate`")]
-pub use FaultTemplate as Kind;
-
-/// Former name of [`MAX_SHRINK_RUNS`].
-#[deprecated(note = "renamed to `MAX_SHRINK_RUNS`")]
-pub const TRIES: usize = MAX_SHRINK_RUNS;
 
 #[cfg(test)]
 mod tests {

@@ -210,7 +210,6 @@
 //! Nothing reads the wall clock or depends on hash order. The hashes in [`selfcheck`] verify this.
 
 mod clock;
-mod deprecated;
 mod disk;
 mod dist;
 mod engine;
@@ -257,15 +256,3 @@ pub use view::{DeliveryFailure, Health, NodeView};
 
 /// A node's index, assigned from 0 by [`Sim::add`].
 pub type Id = u32;
-
-/// Former name of [`DeliveryFailure`].
-#[deprecated(note = "renamed to `DeliveryFailure`")]
-pub use DeliveryFailure as Vain;
-
-/// Former name of [`NodeView`].
-#[deprecated(note = "renamed to `NodeView`")]
-pub type Look = NodeView;
-
-/// Former name of [`Occupancy`].
-#[deprecated(note = "renamed to `Occupancy`")]
-pub type Level = Occupancy;

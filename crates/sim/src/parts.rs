@@ -123,10 +123,6 @@ pub use phases::Phases;
 pub use pool::{Capacity, Pool};
 pub use window::Window;
 
-/// Former name of [`RetryPolicy`].
-#[deprecated(note = "renamed to `RetryPolicy`")]
-pub type Patience = RetryPolicy;
-
 #[cfg(test)]
 mod tests {
     use super::*;

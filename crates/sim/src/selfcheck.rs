@@ -201,7 +201,7 @@ fn run_with_faults(sim: &mut Sim<Replica>, seed: u64, kinds: Vec<FaultTemplate>)
     let generator = Generator {
         nodes: (0..REPLICAS).collect(),
         kinds,
-        strikes: 25,
+        incidents: 25,
         from: ms(200),
         until: ms(4_500),
         lasting: Dist::Pareto { least: ms(50), alpha: 1.5 },
@@ -219,10 +219,4 @@ fn run_with_faults(sim: &mut Sim<Replica>, seed: u64, kinds: Vec<FaultTemplate>)
         .iter()
         .map(|k| k.disk.synced().iter().fold(k.lost, |h, record| mix(h, *record)));
     arrivals.chain(kept).fold(trace.hash(), mix)
-}
-
-/// Former name of [`extended_fault_hash`].
-#[deprecated(note = "renamed to `extended_fault_hash`")]
-pub fn trouble_hash(seed: u64) -> u64 {
-    extended_fault_hash(seed)
 }

@@ -12,7 +12,7 @@ use std::thread;
 /// let storm = Generator {
 ///     nodes: (0..5).collect(),
 ///     kinds: vec![FaultTemplate::Crash],
-///     strikes: 3,
+///     incidents: 3,
 ///     from: secs(0),
 ///     until: secs(60),
 ///     lasting: Dist::Exponential { mean: secs(5) },

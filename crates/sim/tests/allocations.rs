@@ -32,7 +32,7 @@ static ALLOCATOR: Counting = Counting;
 /// Serves each message, forwards it to a random node and resets a timeout.
 struct Hop {
     station: Station<Id>,
-    time_out: Option<TimerId>,
+    timeout: Option<TimerId>,
 }
 
 impl Hop {
@@ -53,14 +53,14 @@ impl Node for Hop {
         if let Arrival::Start(_) = self.station.arrive(token) {
             Self::serve(cx);
         }
-        self.time_out.take().into_iter().for_each(|timer| cx.cancel(timer));
-        self.time_out = Some(cx.set_timer_by_clock(ms(3), 1));
+        self.timeout.take().into_iter().for_each(|timer| cx.cancel(timer));
+        self.timeout = Some(cx.set_timer_by_clock(ms(3), 1));
         cx.note(|| format!("token {token}"));
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Id>) {
         if tag == 1 {
-            self.time_out = None;
+            self.timeout = None;
             return;
         }
         if self.station.leave().is_some() {
@@ -81,7 +81,7 @@ fn events_of_a_warm_run_do_not_allocate() {
         while station.busy() > 0 {
             station.leave();
         }
-        sim.add(Hop { station, time_out: None });
+        sim.add(Hop { station, timeout: None });
     }
     // Exercise the slow paths: links, an unrelated partition and drifting clocks.
     let (east, west): (Vec<Id>, Vec<Id>) = (0..50).partition(|id| *id < 25);

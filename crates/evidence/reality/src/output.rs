@@ -48,7 +48,7 @@ pub(crate) fn interval(text: &str, unit: &str) -> Result<(f64, f64), String> {
     }
     let numbers: Vec<f64> = numbers
         .into_iter()
-        .map(judge::number::typed)
+        .map(quantity::number::parse)
         .collect::<Result<_, _>>()?;
     match numbers[..] {
         [low, high] if low <= high => Ok((low, high)),

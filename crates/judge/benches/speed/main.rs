@@ -54,7 +54,7 @@ static SERVED: Objective = objective("served", Axis::Cost);
 static MISCONCEPTIONS: &[Misconception<Waits>] = &[Misconception {
     key: "no_queue",
     signature: |seen, unmet| unmet.key == MOST.key && seen.most > seen.mean * 4,
-    assumes: "that nobody waits much longer than the mean",
+    assumes: "nobody waits much longer than the mean",
     instead: |seen| format!("somebody waited {}", seen.most),
     ask: "who comes when others already wait?",
 }];

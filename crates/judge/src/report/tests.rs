@@ -62,7 +62,7 @@ fn non_finite_numbers_survive_json() {
             vec![Measured { objective: "latency".into(), value, limit: 1.0, at_most: true, success_share: false }];
         let written = serde_json::to_value(&report).unwrap();
         assert_eq!(written["objectives"][0]["value"], text);
-        assert!(written["measured"][0]["value"].is_null(), "as in earlier releases");
+        assert!(written["measured"][0]["value"].is_null());
         let read: Report = serde_json::from_value(written).unwrap();
         assert_eq!(read.objectives[0].value.to_string(), value.to_string());
         assert_eq!(read.evidence.observations[0].value.to_string(), value.to_string());

@@ -234,9 +234,3 @@ fn serving_nothing_is_not_a_trade_off() {
     assert_eq!(judged(5.0, 10.0).assumes, "performance (good) for cost (work)");
     assert_eq!(judged(5.0, 0.0).assumes, "");
 }
-
-#[test]
-fn a_misconception_can_be_built_under_its_former_name() {
-    let former: Misconception<Runs> = crate::trial::Belief { key: "former", ..MISCONCEPTIONS[0] };
-    assert_eq!(former.key, "former");
-}

@@ -211,7 +211,7 @@ fn invalid_number(list: &str) -> String {
         .split(separator)
         .map(str::trim)
         .find(|n| n.parse::<f64>().is_err() || DeTable::parse(&format!("n = {n}")).is_err());
-    match wrong.map(|n| (n, crate::number::typed(n))) {
+    match wrong.map(|n| (n, quantity::number::parse(n))) {
         None | Some(("", _)) => "this is not a list of two numbers".into(),
         // A stray group of digits, such as `000`, is not a number to be corrected on its own.
         Some((n, _)) if inside.matches(',').count() > 1 && n.chars().all(|c| c.is_ascii_digit() || c == ',') => {

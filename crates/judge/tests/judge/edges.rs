@@ -1,6 +1,5 @@
 //! Boundary tests: what just passes, what just fails, and the resulting messages.
 
-use judge::claim::{Judged, Miss, Preference, Width, binding, expectation, reversal, two_objectives};
 use judge::formula::Formula;
 use judge::verdict::{Kind, TestId, Verdict};
 use judge::worksheet::{Axis, Interval, Mechanism, Outcome, Question, Scale, Sheet, Side};
@@ -8,92 +7,17 @@ use judge::{calibration, guard, predict};
 use std::hint::black_box;
 use std::time::Duration;
 
-pub(super) fn place(test: &str) -> TestId {
+fn place(test: &str) -> TestId {
     TestId { step: "step4_operate".into(), test: test.into() }
-}
-
-fn how(miss: Result<(), Miss>) -> String {
-    miss.expect_err("it does not hold").how
 }
 
 #[test]
 fn intervals_are_inclusive() {
-    let share = |low, high, measured| expectation("share", low, high, Width::Points, measured);
-    for measured in [30.0, 40.0] {
-        assert_eq!(share(30.0, 40.0, measured), Ok(()));
-    }
-    assert_eq!(share(35.0, 35.0, 35.0), Ok(()), "a single number may be bet on");
-    assert!(how(share(-1.0, 5.0, 3.0)).contains("the interval is not valid"));
     let answer = Interval { low: 2.0, high: 4.0 };
     assert_eq!([2.0, 4.0].map(|truth| answer.side(truth)), [Side::Inside; 2]);
     assert_eq!([1.9, 4.1].map(|truth| answer.side(truth)), [Side::Below, Side::Above]);
     assert_eq!(Interval { low: 3.0, high: 3.0 }.check(Scale::Ratio), Ok(()));
     assert_eq!(Interval { low: 60.0, high: 100.0 }.check(Scale::Share), Ok(()));
-}
-
-#[test]
-fn expectations_must_cover_different_objectives() {
-    enum About {
-        Work,
-        Wait,
-    }
-    assert_eq!(two_objectives(&[About::Work, About::Wait], "?"), Ok(()));
-    let twice = two_objectives(&[About::Wait, About::Wait], "what else?").unwrap_err();
-    assert_eq!((twice.part.as_str(), twice.ask.as_str()), ("expects", "what else?"));
-}
-
-#[test]
-fn wrong_bottleneck_reports_the_effect_of_relaxing_it() {
-    // The order must not matter.
-    for relief in [[('a', 0.3), ('b', 0.1)], [('b', 0.1), ('a', 0.3)]] {
-        assert_eq!(binding('a', &relief), Ok(()));
-        assert!(how(binding('b', &relief)).contains("'b' by about 10% improves the result by 10%"));
-    }
-    let relief = [('a', 0.3), ('b', -0.1), ('c', -judge::claim::TIE)];
-    assert!(how(binding('b', &relief)).contains("makes the result worse"));
-    assert!(how(binding('c', &relief)).contains("does not help"), "that is noise");
-    assert!(how(binding('d', &relief)).contains("does not help"), "nobody tried it");
-}
-
-#[test]
-fn a_reversal_is_tried_on_both_sides_of_its_value() {
-    let mut tried = Vec::new();
-    let same = reversal("load", 10.0, |value| {
-        tried.push(value);
-        Preference::new("wait", if value < 10.0 { "it is cheap" } else { "it is quick" })
-    });
-    assert_eq!(tried, [8.0, 12.5]);
-    // The reasons differ, and the choice does not.
-    assert!(
-        how(same).ends_with("the better choice is wait (it is cheap), and at 1.25× it is still wait (it is quick)")
-    );
-    let other = reversal("load", 10.0, |value| {
-        Preference::new(if value < 10.0 { "wait" } else { "hedge" }, "?")
-    });
-    assert_eq!(other, Ok(()));
-    let never = reversal("load", f64::INFINITY, |_| -> &str { panic!("nothing can be tried") });
-    assert!(how(never).contains("cannot be simulated"));
-}
-
-#[test]
-fn a_lab_that_shows_the_answer_says_so() {
-    let judged = Judged::by("99-x", 6, place("claim"), || {
-        expectation("p99", 1.0, 2.0, Width::Factor, 3.0)
-    });
-    let replay = judged.lab_shows("with your answer").verdict().replay;
-    assert_eq!(
-        replay,
-        "cargo learn lab 99   (one run of this scenario, with your answer)"
-    );
-}
-
-#[test]
-#[should_panic(expected = "your claim")]
-fn a_wrong_claim_fails_its_test() {
-    Judged::by("99-x", 6, place("claim"), || {
-        expectation("p99", 1.0, 2.0, Width::Factor, 3.0)
-    })
-    .assert_passes();
 }
 
 #[test]

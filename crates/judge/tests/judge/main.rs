@@ -1,6 +1,5 @@
 //! Integration tests of the judge's public API.
 
-mod aliases;
 mod edges;
 mod properties;
 mod repeats;

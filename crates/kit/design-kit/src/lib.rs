@@ -20,7 +20,6 @@
 //! `docs/authoring.md` is the guide to writing a design.
 
 pub mod attack;
-pub mod claim;
 pub mod comparison;
 mod design;
 pub mod divergence;

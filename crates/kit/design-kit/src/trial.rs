@@ -123,13 +123,6 @@ impl<M: Experiment> Trial<M> {
         report.assert_passes();
     }
 
-    /// The name of [`Trial::assert_passes`] in earlier releases.
-    #[doc(hidden)]
-    #[track_caller]
-    pub fn or_explain(&self) {
-        self.assert_passes();
-    }
-
     /// Returns the verdict without failing the test.
     pub fn verdict(&self) -> Verdict {
         self.report().verdict

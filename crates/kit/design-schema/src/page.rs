@@ -68,9 +68,6 @@ pub struct LabScenario {
     pub name: String,
     /// Overrides of the default knobs: `storm_factor=5`.
     pub knobs: Vec<String>,
-    /// The key it had in an earlier release, which is still accepted.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub former_key: Option<String>,
 }
 
 /// Where the knob appears in the lab's form.

@@ -32,13 +32,13 @@ pub static RETRY_GROWTH: Model = Model {
     ],
     run: |values| {
         let [load, capacity, rounds] = exactly(values)?;
-        let (retries, tries) = retry_growth(load, capacity, rounds as u32);
-        let refused = if tries > 0.0 {
-            (tries - capacity).max(0.0) / tries
+        let (retries, attempts) = retry_growth(load, capacity, rounds as u32);
+        let refused = if attempts > 0.0 {
+            (attempts - capacity).max(0.0) / attempts
         } else {
             0.0
         };
-        Ok(vec![retries, tries, refused * 100.0])
+        Ok(vec![retries, attempts, refused * 100.0])
     },
 };
 

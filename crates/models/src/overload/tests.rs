@@ -26,8 +26,8 @@ fn expected_attempts_edge_cases() {
     near(expected_attempts(1.0 - 1e-14, 9), 10.0, 1e-12);
     assert_eq!(all_fail(0.1, 0), 0.1);
     near(all_fail(0.1, 2), 0.001, 1e-12);
-    near(TRIES.call(&[50.0, 2.0]).unwrap()[1], 75.0, 1e-12);
-    near(TRIES.call(&[50.0, 2.0]).unwrap()[2], 12.5, 1e-12);
+    near(ATTEMPTS.call(&[50.0, 2.0]).unwrap()[1], 75.0, 1e-12);
+    near(ATTEMPTS.call(&[50.0, 2.0]).unwrap()[2], 12.5, 1e-12);
 }
 
 #[test]
@@ -76,8 +76,8 @@ fn a_backlog_drains_at_the_rate_of_the_spare_capacity() {
 
 #[test]
 fn backlog_that_never_drains_is_an_error() {
-    for (arrivals, tries) in [(1000.0, 1.0), (500.0, 2.0), (400.0, 3.0)] {
-        let why = DRAIN.call(&[5.0, 1000.0, arrivals, tries]).unwrap_err();
+    for (arrivals, attempts) in [(1000.0, 1.0), (500.0, 2.0), (400.0, 3.0)] {
+        let why = DRAIN.call(&[5.0, 1000.0, arrivals, attempts]).unwrap_err();
         assert!(why.ends_with("the backlog never drains"), "{why}");
     }
     assert!(DRAIN.call(&[5.0, 1000.0, 499.9, 2.0]).is_ok());
@@ -86,8 +86,8 @@ fn backlog_that_never_drains_is_an_error() {
 #[test]
 fn drain_time_diverges_near_capacity() {
     let mut before = 0.0;
-    for tries in [1.0, 1.2, 1.5, 1.9, 1.99, 1.999] {
-        let now = drain_time(1000.0, 1000.0, 500.0, tries).unwrap();
+    for attempts in [1.0, 1.2, 1.5, 1.9, 1.99, 1.999] {
+        let now = drain_time(1000.0, 1000.0, 500.0, attempts).unwrap();
         assert!(now > before);
         before = now;
     }
@@ -108,10 +108,10 @@ fn the_stable_load_is_the_published_one() {
 
 #[test]
 fn the_stable_load_is_where_draining_ends() {
-    for tries in [1.0, 1.7, 4.0] {
-        let edge = stable_load(900.0, tries);
-        assert!(drain_time(1.0, 900.0, edge * 0.999, tries).is_ok());
-        assert!(drain_time(1.0, 900.0, edge * 1.001, tries).is_err());
+    for attempts in [1.0, 1.7, 4.0] {
+        let edge = stable_load(900.0, attempts);
+        assert!(drain_time(1.0, 900.0, edge * 0.999, attempts).is_ok());
+        assert!(drain_time(1.0, 900.0, edge * 1.001, attempts).is_err());
     }
 }
 
@@ -155,7 +155,7 @@ fn budget_has_no_effect_until_exhausted() {
     assert!(often[1] < often[0] && often[4] < often[3]);
     near(often[4], 66.0, 1e-12);
     // A zero budget allows one attempt; a budget of 100% of all attempts is unlimited.
-    assert_eq!(budgeted(0.3, 5, 0.0).tries, 1.0);
+    assert_eq!(budgeted(0.3, 5, 0.0).attempts, 1.0);
     assert_eq!(BUDGET_GROWTH.call(&[100.0, 5.0, 100.0]).unwrap()[2], 5.0);
 }
 
@@ -182,7 +182,7 @@ fn budgets_agree_with_a_token_bucket() {
         }
     }
     let now = budgeted(0.4, 3, 0.1);
-    near(f64::from(made) / f64::from(REQUESTS), now.tries, 0.005);
+    near(f64::from(made) / f64::from(REQUESTS), now.attempts, 0.005);
     near(f64::from(good) / f64::from(REQUESTS), now.succeed, 0.01);
 }
 

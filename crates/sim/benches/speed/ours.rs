@@ -106,7 +106,7 @@ struct Peer {
     others: u64,
     pings: u32,
     lost: u32,
-    time_out: Option<TimerId>,
+    timeout: Option<TimerId>,
 }
 
 impl Peer {
@@ -134,7 +134,7 @@ impl Node for Peer {
             Gossip::Ping(id) => Self::send(from, Gossip::Ack(id), cx),
             Gossip::Ack(id) => {
                 if id == self.pings
-                    && let Some(timer) = self.time_out.take()
+                    && let Some(timer) = self.timeout.take()
                 {
                     cx.cancel(timer);
                 }
@@ -145,13 +145,13 @@ impl Node for Peer {
     fn timer(&mut self, tag: u64, cx: &mut Cx<'_, Gossip>) {
         if tag == Self::TIMEOUT {
             self.lost += 1;
-            self.time_out = None;
+            self.timeout = None;
             return;
         }
         let other = cx.rng().below(0, self.others) as Id;
         self.pings += 1;
         Self::send(other + Id::from(other >= cx.me()), Gossip::Ping(self.pings), cx);
-        self.time_out = Some(cx.set_timer(ms(100), Self::TIMEOUT));
+        self.timeout = Some(cx.set_timer(ms(100), Self::TIMEOUT));
         cx.set_timer(ms(200), Self::TICK);
     }
 }
@@ -159,7 +159,7 @@ impl Node for Peer {
 pub(crate) fn gossip(seconds: u64, nodes: u64, trace: bool) -> Done {
     let mut sim = Sim::new(3, Dist::Exponential { mean: ms(1) });
     for _ in 0..nodes {
-        sim.add(Peer { others: nodes - 1, pings: 0, lost: 0, time_out: None });
+        sim.add(Peer { others: nodes - 1, pings: 0, lost: 0, timeout: None });
     }
     sim.trace(trace);
     sim.run_until(secs(seconds));

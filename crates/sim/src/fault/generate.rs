@@ -11,7 +11,7 @@ pub struct Generator {
     /// Templates to choose from uniformly. Repeat an entry to give it more weight.
     pub kinds: Vec<FaultTemplate>,
     /// Number of incidents.
-    pub strikes: u32,
+    pub incidents: u32,
     /// The earliest start time.
     pub from: Time,
     /// All faults end by this time, so that the rest of the run can test recovery.
@@ -76,7 +76,7 @@ impl Schedule {
     /// let storm = Generator {
     ///     nodes: (0..5).collect(),
     ///     kinds: vec![FaultTemplate::Crash, FaultTemplate::Crash, FaultTemplate::Partition],
-    ///     strikes: 6,
+    ///     incidents: 6,
     ///     from: secs(10),
     ///     until: secs(60),
     ///     lasting: Dist::Exponential { mean: secs(5) },
@@ -90,9 +90,9 @@ impl Schedule {
     /// If there are no templates, no nodes (fewer than two for a partition), or no time between `from` and `until`, or
     /// if a factor is below 1.
     pub fn generate(seed: u64, generator: &Generator) -> Schedule {
-        let strikes =
-            (0..generator.strikes).flat_map(|n| generator.incident(&mut Stream::new(seed ^ SEED_SALT, n.into())));
-        let mut faults: Vec<Fault> = strikes.collect();
+        let incidents =
+            (0..generator.incidents).flat_map(|n| generator.incident(&mut Stream::new(seed ^ SEED_SALT, n.into())));
+        let mut faults: Vec<Fault> = incidents.collect();
         faults.sort_by_key(|fault| fault.from);
         Schedule(faults)
     }
@@ -204,9 +204,9 @@ mod tests {
     use super::*;
     use crate::secs;
 
-    fn generator(kinds: Vec<FaultTemplate>, strikes: u32) -> Generator {
+    fn generator(kinds: Vec<FaultTemplate>, incidents: u32) -> Generator {
         let lasting = Dist::Exponential { mean: secs(8) };
-        Generator { nodes: vec![2, 3, 5, 7], kinds, strikes, from: secs(10), until: secs(40), lasting }
+        Generator { nodes: vec![2, 3, 5, 7], kinds, incidents, from: secs(10), until: secs(40), lasting }
     }
 
     #[test]

@@ -199,7 +199,7 @@ mod tests {
         let lasting = Dist::Uniform(secs(5), secs(50));
         Schedule::generate(
             seed,
-            &Generator { nodes: (0..6).collect(), kinds, strikes: 40, from: secs(1), until: secs(300), lasting },
+            &Generator { nodes: (0..6).collect(), kinds, incidents: 40, from: secs(1), until: secs(300), lasting },
         )
     }
 

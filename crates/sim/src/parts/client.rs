@@ -51,7 +51,7 @@ const HEDGE: u16 = TIMEOUT + 2;
 struct Call<R> {
     request: R,
     attempts: u32,
-    time_out: Option<TimerId>,
+    timeout: Option<TimerId>,
     hedge: Option<TimerId>,
 }
 
@@ -119,7 +119,7 @@ impl<R> Client<R> {
         self.tokens = MAX_TOKENS.min(self.tokens + self.policy.budget);
         let key = self
             .calls
-            .open(Call { request, attempts: 0, time_out: None, hedge: None });
+            .open(Call { request, attempts: 0, timeout: None, hedge: None });
         self.sent(key, cx);
         key
     }
@@ -166,7 +166,7 @@ impl<R> Client<R> {
     fn sent<M>(&mut self, key: Key, cx: &mut Cx<'_, M>) {
         let call = &mut self.calls[key];
         call.attempts += 1;
-        call.time_out = Some(cx.set_timer(self.policy.time_out, key.tag(TIMEOUT)));
+        call.timeout = Some(cx.set_timer(self.policy.time_out, key.tag(TIMEOUT)));
         call.hedge = self.policy.hedge_after.map(|after| cx.set_timer(after, key.tag(HEDGE)));
     }
 
@@ -180,7 +180,7 @@ impl<R> Client<R> {
 
 impl<R> Call<R> {
     fn cancel_timers<M>(&mut self, cx: &mut Cx<'_, M>) {
-        [self.time_out.take(), self.hedge.take()]
+        [self.timeout.take(), self.hedge.take()]
             .into_iter()
             .flatten()
             .for_each(|timer| cx.cancel(timer));

@@ -21,7 +21,6 @@ pub(super) fn scenarios(lab: &dyn Lab) -> Vec<LabScenario> {
         key: s.key(),
         name: s.name.into(),
         knobs: s.knobs.iter().map(|(name, value)| format!("{name}={value}")).collect(),
-        former_key: s.former_key.map(Into::into),
     };
     lab.overview().scenarios.iter().map(scenario).collect()
 }

@@ -48,21 +48,12 @@ pub struct LabScenario {
     pub knobs: &'static [(&'static str, &'static str)],
     /// See [`LabScenario::approximating`].
     pub approximates: &'static [(&'static str, &'static str)],
-    /// The key it had in an earlier release, which `cargo learn lab --scenario` still accepts.
-    pub former_key: Option<&'static str>,
 }
 
 impl LabScenario {
     /// Creates a scenario.
     pub const fn new(name: &'static str, knobs: &'static [(&'static str, &'static str)]) -> Self {
-        LabScenario { name, knobs, approximates: &[], former_key: None }
-    }
-
-    /// Keeps the key of a renamed scenario working.
-    #[must_use]
-    pub const fn formerly(mut self, key: &'static str) -> Self {
-        self.former_key = Some(key);
-        self
+        LabScenario { name, knobs, approximates: &[] }
     }
 
     /// Declares facts that come within 5% of a worksheet answer that is computed from a longer run. Each pair has the

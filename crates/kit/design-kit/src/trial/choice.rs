@@ -14,9 +14,8 @@ pub struct ChoiceScenario<A: 'static, M: Experiment> {
 impl<A: 'static, M: Experiment> ChoiceScenario<A, M> {
     /// Runs your configuration in this scenario with several seeds.
     #[track_caller]
-    pub fn run<B: Into<A> + 'static>(self, answer: fn() -> B) -> M::Trial {
-        // The conversion accepts answers from earlier releases, which included a claim.
-        self.scenario.start(move || answer().into(), self.settings).into()
+    pub fn run(self, answer: fn() -> A) -> M::Trial {
+        self.scenario.start(answer, self.settings).into()
     }
 }
 

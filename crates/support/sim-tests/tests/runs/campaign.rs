@@ -79,7 +79,7 @@ fn run(seed: u64, schedule: &Schedule) -> Properties {
 
 fn storm(kinds: Vec<FaultTemplate>) -> Generator {
     let lasting = Dist::Exponential { mean: secs(4) };
-    Generator { nodes: (0..NODES).collect(), kinds, strikes: 6, from: secs(5), until: secs(40), lasting }
+    Generator { nodes: (0..NODES).collect(), kinds, incidents: 6, from: secs(5), until: secs(40), lasting }
 }
 
 #[test]

@@ -126,14 +126,14 @@ impl Case {
         let (mut lost, mut perhaps) = (false, false);
         for fault in &self.faults {
             let now = fault.from <= at && at < fault.end();
-            let strikes = |whom: &FaultTarget| now && from != to && fault.who.includes(from) && whom.includes(to);
+            let affects = |whom: &FaultTarget| now && from != to && fault.who.includes(from) && whom.includes(to);
             match &fault.what {
-                FaultKind::Cut { to } if strikes(to) => lost = true,
-                FaultKind::Loss { to, share } if strikes(to) => {
+                FaultKind::Cut { to } if affects(to) => lost = true,
+                FaultKind::Loss { to, share } if affects(to) => {
                     lost |= *share == 1.0;
                     perhaps |= *share > 0.0;
                 }
-                FaultKind::Duplicate { to, share } if strikes(to) => {
+                FaultKind::Duplicate { to, share } if affects(to) => {
                     least = least.max(if *share == 1.0 { 2 } else { 1 });
                     most = most.max(if *share > 0.0 { 2 } else { 1 });
                 }

@@ -3,7 +3,6 @@
 mod campaign;
 mod clocks;
 mod crashes;
-mod deprecated;
 mod distributions;
 mod engine;
 mod faults;

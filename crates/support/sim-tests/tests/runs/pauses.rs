@@ -45,7 +45,7 @@ impl Node for Party {
     }
 }
 
-fn strike(what: FaultKind, from: u64, lasting: u64) -> Fault {
+fn fault(what: FaultKind, from: u64, lasting: u64) -> Fault {
     Fault { who: FaultTarget::One(0), what, from: ms(from), lasting: ms(lasting) }
 }
 
@@ -61,7 +61,7 @@ fn run(faults: Vec<Fault>, until: Time) -> Sim<Party> {
 #[test]
 fn paused_process_gets_held_events_on_resume_and_its_clock_keeps_running() {
     let whole = run(vec![], ms(60));
-    let mut paused = run(vec![strike(FaultKind::Pause, 20, 15)], ms(60));
+    let mut paused = run(vec![fault(FaultKind::Pause, 20, 15)], ms(60));
     let messages = |sim: &Sim<Party>| -> Vec<Time> {
         let seen = sim.node(0).seen.iter().filter(|s| s.1 == "message");
         seen.map(|s| s.0).collect()
@@ -101,9 +101,9 @@ fn paused_process_gets_held_events_on_resume_and_its_clock_keeps_running() {
 #[test]
 fn consecutive_pauses_and_incremental_runs_give_the_same_result() {
     let split = vec![
-        strike(FaultKind::Pause, 20, 5),
-        strike(FaultKind::Pause, 25, 4),
-        strike(FaultKind::Pause, 27, 8),
+        fault(FaultKind::Pause, 20, 5),
+        fault(FaultKind::Pause, 25, 4),
+        fault(FaultKind::Pause, 27, 8),
     ];
     let mut whole = run(split.clone(), ms(60));
     let mut pieces = run(split, ms(1));
@@ -112,7 +112,7 @@ fn consecutive_pauses_and_incremental_runs_give_the_same_result() {
         pieces = pieces.clone();
     }
     assert_eq!(pieces.take_trace(), whole.take_trace());
-    let once = run(vec![strike(FaultKind::Pause, 20, 15)], ms(60));
+    let once = run(vec![fault(FaultKind::Pause, 20, 15)], ms(60));
     assert_eq!(once.node(0).seen, whole.node(0).seen);
 }
 
@@ -120,17 +120,17 @@ fn consecutive_pauses_and_incremental_runs_give_the_same_result() {
 fn outage_during_a_pause_drops_messages_and_crash_drops_held_events() {
     let count = |faults| run(faults, ms(60)).node(0).disk.all().len();
     let whole = count(vec![]);
-    assert_eq!(count(vec![strike(FaultKind::Pause, 20, 15)]), whole);
+    assert_eq!(count(vec![fault(FaultKind::Pause, 20, 15)]), whole);
     // The outage drops 10 ms of messages, whether or not the process is also paused.
-    let down = count(vec![strike(FaultKind::Down, 25, 10)]);
+    let down = count(vec![fault(FaultKind::Down, 25, 10)]);
     assert!((8..=12).contains(&(whole - down)), "{down} of {whole}");
     assert_eq!(
-        count(vec![strike(FaultKind::Pause, 20, 15), strike(FaultKind::Down, 25, 10)]),
+        count(vec![fault(FaultKind::Pause, 20, 15), fault(FaultKind::Down, 25, 10)]),
         down
     );
     // A crash at the end of the pause drops everything held since 20 ms.
     let mut crashed = run(
-        vec![strike(FaultKind::Pause, 20, 15), strike(FaultKind::Crash, 34, 1)],
+        vec![fault(FaultKind::Pause, 20, 15), fault(FaultKind::Crash, 34, 1)],
         ms(60),
     );
     assert!(whole - crashed.node(0).disk.all().len() >= 12);
@@ -141,7 +141,7 @@ fn outage_during_a_pause_drops_messages_and_crash_drops_held_events() {
 
 #[test]
 fn initial_pause_delays_the_start() {
-    let sim = run(vec![strike(FaultKind::Pause, 0, 10)], ms(12));
+    let sim = run(vec![fault(FaultKind::Pause, 0, 10)], ms(12));
     let ticks: Vec<Time> = sim.node(0).seen.iter().filter(|s| s.1 == "tick").map(|s| s.0).collect();
     assert_eq!(ticks, [ms(11), ms(12)]);
 }
@@ -149,9 +149,9 @@ fn initial_pause_delays_the_start() {
 #[test]
 fn clock_jump_reverts_and_does_not_move_timers() {
     let faults = vec![
-        strike(FaultKind::ClockAhead { by: secs(3) }, 10, 10),
-        strike(FaultKind::ClockBehind { by: ms(12) }, 15, 10),
-        strike(FaultKind::ClockBehind { by: secs(9) }, 40, 5),
+        fault(FaultKind::ClockAhead { by: secs(3) }, 10, 10),
+        fault(FaultKind::ClockBehind { by: ms(12) }, 15, 10),
+        fault(FaultKind::ClockBehind { by: secs(9) }, 40, 5),
     ];
     let mut sim = run(faults, ms(60));
     let ticks = sim.node(0).seen.iter().filter(|s| s.1 == "tick");
@@ -174,7 +174,7 @@ fn clock_jump_reverts_and_does_not_move_timers() {
 
 #[test]
 fn clock_jump_adds_to_drift_and_survives_set_clock() {
-    let mut sim = run(vec![strike(FaultKind::ClockAhead { by: secs(1) }, 10, 20)], ms(5));
+    let mut sim = run(vec![fault(FaultKind::ClockAhead { by: secs(1) }, 10, 20)], ms(5));
     sim.set_clock(0, Clock { ahead: ms(100), drift_ppm: 1e6 });
     sim.run_until(ms(12));
     assert_eq!(sim.node(0).seen.last().map(|s| (s.0, s.2)), Some((ms(12), ms(1_124))));
@@ -185,14 +185,14 @@ fn clock_jump_adds_to_drift_and_survives_set_clock() {
 
 #[test]
 fn only_disk_loss_wipes_the_disk() {
-    let kept = run(vec![strike(FaultKind::Crash, 30, 5)], ms(37));
-    let lost = run(vec![strike(FaultKind::DiskLoss, 30, 5)], ms(37));
+    let kept = run(vec![fault(FaultKind::Crash, 30, 5)], ms(37));
+    let lost = run(vec![fault(FaultKind::DiskLoss, 30, 5)], ms(37));
     assert!(kept.node(0).disk.all().len() > 25);
     assert!(lost.node(0).disk.all().len() < 6);
     assert_eq!((kept.node(0).lives, lost.node(0).lives), (2, 2));
     // The disk goes even if the node had crashed already.
     let twice = run(
-        vec![strike(FaultKind::Crash, 25, 10), strike(FaultKind::DiskLoss, 30, 5)],
+        vec![fault(FaultKind::Crash, 25, 10), fault(FaultKind::DiskLoss, 30, 5)],
         ms(37),
     );
     assert!(twice.node(0).disk.all().len() < 6);

@@ -7,7 +7,7 @@ fn drawn(seed: u64, kind: FaultTemplate) -> Vec<FaultKind> {
     let generator = Generator {
         nodes: vec![0, 1, 2],
         kinds: vec![kind],
-        strikes: 400,
+        incidents: 400,
         from: secs(0),
         until: secs(100),
         lasting: Dist::Constant(secs(1)),
