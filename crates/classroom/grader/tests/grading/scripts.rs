@@ -1,4 +1,4 @@
-//! `scripts/grade` and `scripts/grades` keep their arguments, columns and exit codes, also at their paths in `.ci`.
+//! `scripts/grade` and `scripts/grades` keep their arguments, columns and exit codes.
 
 use crate::fixture::*;
 use std::os::unix::fs::PermissionsExt;
@@ -14,8 +14,6 @@ fn class_with_scripts(submissions: &[File]) -> Class {
         file("bin/cargo", CARGO),
         file("clone/scripts/grade", include_str!("../../../../../scripts/grade")),
         file("clone/scripts/grades", include_str!("../../../../../scripts/grades")),
-        file("clone/.ci/grade", include_str!("../../../../../.ci/grade")),
-        file("clone/.ci/grades", include_str!("../../../../../.ci/grades")),
     ];
     let class = Class::with_whole_clone(&[&scripts, submissions].concat());
     fs::set_permissions(class.path("bin/cargo"), fs::Permissions::from_mode(0o755)).unwrap();
@@ -31,7 +29,7 @@ fn skip_compiler(class: &Class) {
 fn script_command(class: &Class, script: &str, arguments: &[&str]) -> Command {
     let mut command = Command::new("bash");
     command
-        .arg(format!("clone/.ci/{script}"))
+        .arg(format!("clone/scripts/{script}"))
         .args(arguments)
         .env(
             "PATH",
