@@ -62,12 +62,12 @@ pub(crate) enum Task {
     RemoveSolutions,
     /// Check that the everyday commands share their compiled dependencies
     Features,
-    /// Check that answers written for earlier releases still compile
+    /// Check that released answers still compile
     ReleasedAnswers {
         /// Design numbers [default: all]
         #[arg(value_name = "NN")]
         designs: Vec<String>,
-        /// Instead, check that the released solutions and alternatives pass the current tests
+        /// Instead, check that the released solutions, alternatives and worksheets pass the current tests
         #[arg(long)]
         run: bool,
     },
@@ -93,18 +93,12 @@ pub(crate) struct VerifyArgs {
     #[arg(value_name = "NN")]
     pub(crate) design: Option<String>,
     /// Number of independent sets of seeds to test solutions and wrong answers on
-    #[arg(long, visible_alias = "seeds", value_name = "N", default_value_t = 1)]
+    #[arg(long, value_name = "N", default_value_t = 1)]
     #[arg(value_parser = value_parser!(u64).range(1..=1000))]
     pub(crate) pools: u64,
     /// Run only shard I of N, to split the work across machines
     #[arg(long, value_name = "I/N")]
     pub(crate) shard: Option<String>,
-    /// Retired, but still parsed so that the error can say what to use instead
-    #[arg(long, hide = true)]
-    pub(crate) random: Option<String>,
-    /// Retired, but still parsed so that the error can say what to use instead
-    #[arg(long, hide = true)]
-    pub(crate) limits: bool,
     /// Run only the static checks, without compiling
     #[arg(long)]
     pub(crate) texts: bool,

@@ -15,7 +15,7 @@ mod repo;
 mod speed;
 mod verify;
 
-use anyhow::{Result, ensure};
+use anyhow::Result;
 use cli::{Cli, Task, VerifyArgs};
 use cli_support::term::{self, Term};
 use cli_support::{Outcome, exit, files};
@@ -75,15 +75,6 @@ fn run() -> Result<Outcome> {
 }
 
 fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
-    ensure!(
-        args.random.is_none(),
-        "the random-answer checks have been retired; to check the stored answers on more seeds, use `--pools 50`"
-    );
-    ensure!(
-        !args.limits,
-        "limits.md has been retired; each verdict now reports its own margin of error, and `--pools 50` checks that \
-         the stored answers get the same verdict on other seeds"
-    );
     let design = args
         .design
         .as_deref()

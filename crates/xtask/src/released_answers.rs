@@ -1,10 +1,10 @@
-//! `cargo xtask released-answers`: checks that answers and tests from earlier releases still compile without warnings,
-//! and that those answers also compile against the current tests, which replace theirs on an update.
+//! `cargo xtask released-answers`: checks that the supported releases' answers compile without warnings against the
+//! current tests, which replace theirs on an update.
 //!
 //! It extracts them from the git history and type-checks them as the modules of one generated crate. The races'
 //! solutions take milliseconds to check, so it runs those too.
 
-use crate::repo::{self, RELEASES};
+use crate::repo::{self, OLDEST_SUPPORTED};
 use anyhow::{Context, Result, ensure};
 use regex::Regex;
 use std::collections::BTreeSet;
@@ -20,7 +20,7 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     let package = target.join("released-answers");
     sh.remove_path(&package)?;
     let (mut modules, mut seen) = (Vec::new(), BTreeSet::new());
-    for release in RELEASES {
+    for release in repo::releases_since(OLDEST_SUPPORTED) {
         let extracted = package.join(release.version);
         release.extract(sh, &["exercises", "solutions"], &extracted)?;
         if designs.is_empty() && extracted.join(RACE_SOLUTIONS).exists() {
@@ -56,7 +56,7 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     let _directory = sh.push_dir(&package);
     cmd!(sh, "cargo check --quiet --tests --target-dir {target}")
         .run()
-        .context("a released answer no longer compiles; keep the old name in the design's `compat` module")?;
+        .context("a released answer no longer compiles; restore the name that it uses")?;
     println!("{} released exercises compile without warnings", modules.len());
     Ok(())
 }
@@ -93,7 +93,7 @@ fn races_still_win(sh: &Shell, solutions: &Path, package: &Path) -> Result<()> {
     Ok(())
 }
 
-/// Declares one design's solution, stored answers and tests as modules, omitting stored answers already `seen`.
+/// Declares one design's released answers and current tests as modules, omitting stored answers already `seen`.
 fn design_module(sh: &Shell, release: &Path, folder: &str, seen: &mut BTreeSet<String>) -> Result<String> {
     let declare = |name: &str, path: &Path| format!("#[path = {path:?}]\npub mod {name};\n");
     let steps = |directory| rust_files(directory).filter(|(stem, _)| stem.starts_with("step"));
@@ -101,23 +101,24 @@ fn design_module(sh: &Shell, release: &Path, folder: &str, seen: &mut BTreeSet<S
     let mut source: String = steps(solution.join("src"))
         .map(|(stem, path)| declare(&stem, &path))
         .collect();
-    let stored = rust_files(solution.join("misconceptions")).chain(rust_files(solution.join("styles")));
+    let starters = steps(release.join("exercises").join(folder).join("src"));
+    let stored = starters
+        .chain(rust_files(solution.join("misconceptions")))
+        .chain(rust_files(solution.join("styles")));
     for (index, (_, path)) in stored.enumerate() {
         if !seen.insert(sh.read_file(&path)?) {
             continue;
         }
-        // Wrong answers leave things unused on purpose.
+        // Starters and wrong answers leave things unused on purpose.
         source += "#[allow(unused)]\n";
         source += &declare(&format!("answer_{index}"), &path);
     }
     // A test refers to its exercise as a crate; here the exercise is the parent module.
     let library = Regex::new(&format!(r"(^|[^\w:]){}::", folder["NN-".len()..].replace('-', "_")))?;
-    for (prefix, root) in [("test", release), ("current_test", &sh.current_dir())] {
-        for (stem, path) in steps(root.join("exercises").join(folder).join("tests")) {
-            let copy = release.join(prefix).join(folder).join(format!("{stem}.rs"));
-            sh.write_file(&copy, &*library.replace_all(&sh.read_file(&path)?, "${1}super::"))?;
-            source += &declare(&format!("{prefix}_{stem}"), &copy);
-        }
+    for (stem, path) in steps(sh.current_dir().join("exercises").join(folder).join("tests")) {
+        let copy = release.join("current-tests").join(folder).join(format!("{stem}.rs"));
+        sh.write_file(&copy, &*library.replace_all(&sh.read_file(&path)?, "${1}super::"))?;
+        source += &declare(&format!("test_{stem}"), &copy);
     }
     Ok(source)
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use workbook::steps::Catalogue;
 use xshell::{Shell, cmd};
 
-/// A published release that later versions must stay compatible with.
+/// A release. Whatever people stored with it must open in every later one.
 pub(crate) struct Release {
     pub(crate) version: &'static str,
     pub(crate) commit: &'static str,
@@ -31,6 +31,14 @@ pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.15.0", commit: "4c3f2a76", has_archive: true },
     Release { version: "0.16.0", commit: "ca2f67de", has_archive: true },
 ];
+
+/// The oldest release whose Rust answers and courses must keep working.
+pub(crate) const OLDEST_SUPPORTED: &str = "0.16.0";
+
+/// That release and every later one.
+pub(crate) fn releases_since(version: &str) -> impl Iterator<Item = &'static Release> {
+    RELEASES.iter().skip_while(move |release| release.version != version)
+}
 
 pub(crate) fn release(version: &str) -> Result<&'static Release> {
     let found = RELEASES.iter().find(|release| release.version == version);
@@ -114,11 +122,7 @@ pub(crate) fn package_name(sh: &Shell, folder: &str) -> Result<String> {
 
 /// Finds the first of `names` that is on the `PATH`.
 pub(crate) fn find_program(names: &[&str]) -> Option<PathBuf> {
-    let path = std::env::var_os("PATH")?;
-    let mut candidates = names
-        .iter()
-        .flat_map(|name| std::env::split_paths(&path).map(move |dir| dir.join(name)));
-    candidates.find(|candidate| candidate.is_file())
+    names.iter().find_map(|name| which::which(name).ok())
 }
 
 /// Finds a cargo plugin on the `PATH`, or installs it under the target directory.
@@ -159,7 +163,7 @@ mod tests {
         assert!(
             missing.is_empty(),
             "CI doesn't check compatibility with {missing:?} from CHANGELOG.md; add each release's commit to \
-             `RELEASES` in crates/xtask/src/repo.rs, as step 8 of “Making a release” in docs/releasing.md describes"
+             `RELEASES` in crates/xtask/src/repo.rs, as “Making a release” in docs/releasing.md describes"
         );
     }
 

@@ -5,7 +5,7 @@ mod own_design;
 use super::coverage::Coverage;
 use super::expect;
 use super::sandbox::Sandbox;
-use crate::repo::{self, RELEASES, Release};
+use crate::repo::{self, Release};
 use anyhow::{Context, Result, anyhow, ensure};
 use cli_support::files::with_slashes;
 use std::collections::{BTreeMap, BTreeSet};
@@ -35,7 +35,7 @@ pub(super) fn check(repo: &Shell, coverage: Coverage) -> Result<()> {
     }
     cmd!(sh, "git clone --quiet --shared --bare {root} upstream").run()?;
     cmd!(sh, "git -C upstream update-ref refs/heads/main HEAD").run()?;
-    for release in coverage.releases(RELEASES.iter().skip_while(|release| release.version != OLDEST)) {
+    for release in coverage.releases(repo::releases_since(OLDEST)) {
         upgrade(sh, release, recipe, clean).with_context(|| format!("{} did not upgrade cleanly", release.version))?;
     }
     merge_into_oldest(sh, &page).context("the steps for a modified clone don't work in the oldest release")?;

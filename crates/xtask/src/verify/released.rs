@@ -1,10 +1,11 @@
-//! `cargo xtask released-answers --run`: runs released solutions, alternatives and worksheets against the current tests.
+//! `cargo xtask released-answers --run`: runs the current tests on every release's worksheets, and on the supported
+//! releases' solutions and alternatives.
 
 use super::binaries::TestBinaries;
 use super::sandbox::Sandbox;
 use super::{CheckResult, Problem, part};
 use crate::answers::rust_files;
-use crate::repo::{self, RELEASES};
+use crate::repo::{self, OLDEST_SUPPORTED, RELEASES};
 use crate::runner::Ran;
 use crate::steps::Entry;
 use crate::{Outcome, Session};
@@ -15,8 +16,6 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::{Path, PathBuf};
 use xshell::Shell;
 
-/// The answers of these releases are compiled, but not run.
-const COMPILED_ONLY: [&str; 6] = ["0.2.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"];
 const CORRECTIONS: &str = "crates/xtask/corrected-verdicts.toml";
 
 /// A documented correction of a wrong verdict.
@@ -48,13 +47,8 @@ pub(crate) fn run(sh: &Shell, session: &Session, designs: &[String]) -> Result<O
         );
     }
     let extracted = repo::target_dir(sh).join("released-solutions");
-    let mut versions = Vec::new();
-    for release in RELEASES
-        .iter()
-        .filter(|release| !COMPILED_ONLY.contains(&release.version))
-    {
+    for release in RELEASES {
         release.extract(sh, &["solutions"], &extracted.join(release.version))?;
-        versions.push(release.version);
     }
     let mut problems = 0;
     for entry in session
@@ -63,7 +57,7 @@ pub(crate) fn run(sh: &Shell, session: &Session, designs: &[String]) -> Result<O
         .iter()
         .filter(|entry| folders.contains(&entry.folder))
     {
-        let answers = distinct_answers(sh, entry, &extracted, &versions)?;
+        let answers = distinct_answers(sh, entry, &extracted)?;
         let title = format!(
             "{}: {}",
             entry.folder,
@@ -75,7 +69,7 @@ pub(crate) fn run(sh: &Shell, session: &Session, designs: &[String]) -> Result<O
 }
 
 /// Omits those that are still in `solutions/` unchanged, because `verify` runs them.
-fn distinct_answers(sh: &Shell, entry: &Entry, extracted: &Path, versions: &[&str]) -> Result<Vec<Answer>> {
+fn distinct_answers(sh: &Shell, entry: &Entry, extracted: &Path) -> Result<Vec<Answer>> {
     let no_code = extracted.join("empty.rs");
     sh.write_file(&no_code, "")?;
     let (mut answers, mut seen) = (Vec::new(), BTreeSet::new());
@@ -89,18 +83,20 @@ fn distinct_answers(sh: &Shell, entry: &Entry, extracted: &Path, versions: &[&st
         for file in files(&sh.current_dir().join("solutions").join(&entry.folder)) {
             seen.insert(sh.read_file(file)?);
         }
-        for version in versions {
-            let solution = extracted.join(version).join("solutions").join(&entry.folder);
+        let is_worksheet = step.kind == StepKind::Predict;
+        let oldest = if is_worksheet {
+            RELEASES[0].version
+        } else {
+            OLDEST_SUPPORTED
+        };
+        for release in repo::releases_since(oldest) {
+            let solution = extracted.join(release.version).join("solutions").join(&entry.folder);
             for file in files(&solution) {
                 if seen.insert(sh.read_file(&file)?) {
                     answers.push(Answer {
                         name: cli_support::files::with_slashes(file.strip_prefix(extracted)?),
                         step: entry.test(index),
-                        source: if step.kind == StepKind::Predict {
-                            no_code.clone()
-                        } else {
-                            file
-                        },
+                        source: if is_worksheet { no_code.clone() } else { file },
                         solution: solution.clone(),
                     });
                 }

@@ -1,17 +1,16 @@
-//! Upgrades a clone in which an author has added a design, from the last release before the crates moved.
+//! Upgrades a clone in which an author has added a design, from the oldest supported release.
 
 use super::{Files, append, clone, commands, expect_upgraded, run, write_answers};
 use crate::ci::expect;
 use crate::ci::sandbox::commit_all;
 use crate::members::{self, DESIGN_PROFILES};
-use crate::repo;
+use crate::repo::{self, OLDEST_SUPPORTED};
 use crate::{Session, new_design};
 use anyhow::{Context, Result, ensure};
 use regex::{Captures, Regex};
 use workbook::workspace::Workspace;
 use xshell::{Shell, cmd};
 
-const RELEASE: &str = "0.14.0";
 const DESIGN: &str = "99-example";
 /// The files in which `new-design` registers a design, apart from `Cargo.lock`.
 const REGISTRIES: [&str; 5] = [
@@ -28,8 +27,8 @@ enum Earlier {
     Nothing,
     /// The learners' recipe kept the old `Cargo.toml`.
     RecipeFinished,
-    /// The learners' recipe stopped at the author's generated files.
-    RecipeStopped,
+    /// The author gave up on a merge that had conflicts.
+    MergeAborted,
 }
 
 pub(super) fn check(sh: &Shell, page: &str, recipe: &str) -> Result<()> {
@@ -37,13 +36,13 @@ pub(super) fn check(sh: &Shell, page: &str, recipe: &str) -> Result<()> {
         upgrade(sh, name, earlier, page, recipe)
             .with_context(|| format!("the clone {name}, which has its own design, did not upgrade cleanly"))
     };
+    publish_later_release(sh)?;
     upgrade("design", Earlier::Nothing)?;
     upgrade("design-after-recipe", Earlier::RecipeFinished)?;
-    publish_later_release(sh)?;
-    upgrade("design-after-conflict", Earlier::RecipeStopped)
+    upgrade("design-after-conflict", Earlier::MergeAborted)
 }
 
-/// Adds a design at the same lines as the author's, and rebuilds a module so that git can't tell that it moved.
+/// Adds a design at the same lines as the author's, and rebuilds a module that the author rebuilt too.
 fn publish_later_release(sh: &Shell) -> Result<()> {
     let sh = &clone(sh, "later", "origin/main")?;
     add_design(sh, "98-example-too")?;
@@ -63,7 +62,7 @@ fn add_design(sh: &Shell, folder: &str) -> Result<()> {
 fn upgrade(sh: &Shell, name: &str, earlier: Earlier, page: &str, recipe: &str) -> Result<()> {
     let [start, finish] = &commands(page, "Upgrading a modified clone")?;
     let [abort, find_merge, remove_merge] = &commands(page, "Undoing an upgrade")?;
-    let commit = repo::release(RELEASE)?.commit;
+    let commit = repo::release(OLDEST_SUPPORTED)?.commit;
     let sh = &clone(sh, name, commit)?;
     let mut own = write_answers(sh)?;
     add_design(sh, DESIGN)?;
@@ -71,22 +70,24 @@ fn upgrade(sh: &Shell, name: &str, earlier: Earlier, page: &str, recipe: &str) -
         own.insert(file.into(), sh.read_file(file)?);
     }
     let registered = added_lines(sh, commit)?;
-    if earlier != Earlier::RecipeFinished {
-        for file in ["book/cache/99.tsv", "labs/prebuilt/99.wasm", "labs/prebuilt/steps.wasm"] {
-            sh.write_file(format!("crates/{file}"), "the author's")?;
-        }
-        append(sh, "crates/labs/prebuilt/fingerprint.txt", "99 0123456789abcdef\n")?;
+    for file in [
+        "site/book/cache/99.tsv",
+        "browser/labs/prebuilt/99.wasm",
+        "browser/labs/prebuilt/steps.wasm",
+    ] {
+        sh.write_file(format!("crates/{file}"), "the author's")?;
     }
+    append(
+        sh,
+        "crates/browser/labs/prebuilt/fingerprint.txt",
+        "99 0123456789abcdef\n",
+    )?;
 
     match earlier {
         Earlier::Nothing => {}
         Earlier::RecipeFinished => {
             commit_all(sh)?;
             run(sh, recipe)?;
-            expect::failure(
-                cmd!(sh, "cargo metadata --offline --no-deps"),
-                "failed to load manifest",
-            )?;
             write_note(sh, &mut own, "committed since")?;
             commit_all(sh)?;
             write_note(sh, &mut own, "not committed")?;
@@ -98,9 +99,8 @@ fn upgrade(sh: &Shell, name: &str, earlier: Earlier, page: &str, recipe: &str) -
             let (hash, parent) = (word_after("commit")?, word_after("Merge:")?);
             run(sh, &remove_merge.replace("HASH", hash).replace("PARENT", parent))?;
         }
-        Earlier::RecipeStopped => {
-            commit_all(sh)?;
-            expect::failure(cmd!(sh, "sh -ec {recipe}"), "CONFLICT")?;
+        Earlier::MergeAborted => {
+            expect::failure(cmd!(sh, "sh -ec {start}"), "CONFLICT")?;
             run(sh, abort)?;
         }
     }
