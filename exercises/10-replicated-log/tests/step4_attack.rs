@@ -4,5 +4,5 @@ use replicated_log::step4_attack::answer;
 
 #[test]
 fn only_one_of_two_logs_keeps_its_records() {
-    designs::replicated_log::attack::strike(answer).assert_passes();
+    designs::replicated_log::attack::run(answer).assert_passes();
 }

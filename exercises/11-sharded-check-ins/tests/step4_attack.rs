@@ -4,5 +4,5 @@ use sharded_check_ins::step4_attack::answer;
 
 #[test]
 fn only_one_of_two_sites_meets_the_slo() {
-    designs::sharded_check_ins::attack::strike(answer).assert_passes();
+    designs::sharded_check_ins::attack::run(answer).assert_passes();
 }

@@ -5,5 +5,5 @@ use payments::step4_attack::answer;
 
 #[test]
 fn only_one_worker_charges_orders_twice() {
-    designs::payments::attack::strike(answer).assert_passes();
+    designs::payments::attack::run(answer).assert_passes();
 }

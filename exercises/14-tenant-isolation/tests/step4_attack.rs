@@ -4,5 +4,5 @@ use tenant_isolation::step4_attack::answer;
 
 #[test]
 fn the_layouts_respond_differently() {
-    designs::tenant_isolation::attack::strike(answer).assert_passes();
+    designs::tenant_isolation::attack::run(answer).assert_passes();
 }

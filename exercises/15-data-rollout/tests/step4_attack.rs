@@ -5,5 +5,5 @@ use designs::data_rollout::attack;
 
 #[test]
 fn equal_stages_let_it_through_and_a_long_first_stage_stops_it() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

@@ -4,5 +4,5 @@ use region_loss::step4_attack::answer;
 
 #[test]
 fn the_control_plane_cannot_recover() {
-    designs::region_loss::attack::strike(answer).assert_passes();
+    designs::region_loss::attack::run(answer).assert_passes();
 }

@@ -5,5 +5,5 @@ use fleet_repair::step4_attack::answer;
 
 #[test]
 fn only_the_first_controller_runs_short_of_nodes() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

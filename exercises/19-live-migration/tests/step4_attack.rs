@@ -5,5 +5,5 @@ use live_migration::step4_attack::answer;
 
 #[test]
 fn only_the_unthrottled_import_breaks_the_promise() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

@@ -16,7 +16,6 @@ use figures::number;
 use judge::replay::Lab;
 use judge::verdict::Verdict;
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// The start times of three faults, each from 5 s to 90 s.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -43,20 +42,8 @@ const SIDES: [(&str, Election); 2] = [
 /// It passes if the recommended configuration loses at least 1,200 records, and the same log with eligible leader
 /// replicas loses none.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// Records lost per run, with the recommended configuration and with eligible leader replicas.

@@ -6,9 +6,6 @@ use crate::settings::SETTINGS;
 use crate::trial::{LOST, Log, Measured, scenario_spec};
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 /// A learner's answer to this step.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Configuration {
@@ -29,18 +26,16 @@ fn scenario(knobs: &'static str, description: &'static str, select: fn(Configura
     ChoiceScenario { scenario, settings: SETTINGS }
 }
 
-pub(crate) fn audit(configuration: Configuration) -> Log {
-    Log::set(configuration.audit.normalised())
+fn audit(configuration: Configuration) -> Log {
+    Log::set(configuration.audit)
 }
 
 fn clicks(configuration: Configuration) -> Log {
-    let clicks = configuration.clicks.normalised();
-    Log { reused: clicks == configuration.audit.normalised(), ..Log::set(clicks) }
+    Log { reused: configuration.clicks == configuration.audit, ..Log::set(configuration.clicks) }
 }
 
 fn ticker(configuration: Configuration) -> Log {
-    let ticker = configuration.ticker.normalised();
-    Log { reused: ticker == configuration.audit.normalised(), ..Log::set(ticker) }
+    Log { reused: configuration.ticker == configuration.audit, ..Log::set(configuration.ticker) }
 }
 
 /// Audit log: both followers crash, and then the leader is destroyed.

@@ -87,7 +87,7 @@ pub const ALONE: Model = Model {
 
 /// The mean records lost and timed out when both followers crash, if the leader is then destroyed with probability
 /// `p_destroyed`.
-pub(crate) fn mean_losses(p_destroyed: f64, run: impl Fn(&System) -> Totals) -> [f64; 2] {
+fn mean_losses(p_destroyed: f64, run: impl Fn(&System) -> Totals) -> [f64; 2] {
     let [survived, destroyed] = ["schedule=both", "schedule=last-burns"].map(|knobs| run(&system_with(knobs)));
     [Fate::Lost, Fate::Refused]
         .map(|fate| (1.0 - p_destroyed) * survived.each(fate) + p_destroyed * destroyed.each(fate))

@@ -1,6 +1,5 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
-use crate::policy::Settings;
 use crate::system::System;
 use crate::system::schedules::{Blow, OPTIONS};
 use crate::trial::Log;
@@ -19,11 +18,6 @@ pub fn schedules() -> Vec<(&'static str, &'static [Blow])> {
         .iter()
         .map(|option| (option.word, option.value.faults()))
         .collect()
-}
-
-/// The settings, with any former name replaced by the current one.
-pub fn normalised(settings: Settings) -> Settings {
-    settings.normalised()
 }
 
 /// Whether a log reuses the audit log's settings.

@@ -9,13 +9,11 @@
 //! | `misconceptions`, `settings`, `trial::feedback`, `trial::example` | How a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
-//! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod choose;
 mod comparison;
-mod compat;
 mod decisions;
 pub mod facts;
 #[doc(hidden)]
@@ -41,9 +39,6 @@ pub use choose::Configuration;
 pub use judge::{at_least, at_most};
 pub use policy::{Acks, Answer, Elect, Election, Policy, Replica, Settings};
 pub use sim::{Time, ms, secs};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Plan, Quantity, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "10-replicated-log";

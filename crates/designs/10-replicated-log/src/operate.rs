@@ -8,9 +8,6 @@ use crate::trial::{Log, Measured, TIMED_OUT, custom_spec, scenario_spec};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 pub use crate::outages::repeated_long_outages;
 
 /// A scenario in which a policy is tested.

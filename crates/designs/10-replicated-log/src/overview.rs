@@ -34,8 +34,8 @@ pub(crate) static OVERVIEW: Overview = Overview {
     scenarios: &[
         LabScenario::new("a follower hangs", HANGS),
         LabScenario::new("both followers crash", BOTH),
-        LabScenario::new("the last broker is destroyed", &[]).formerly("the-last-one-burns"),
-        LabScenario::new("all brokers lose power", POWER).formerly("all-lose-power"),
+        LabScenario::new("the last broker is destroyed", &[]),
+        LabScenario::new("all brokers lose power", POWER),
         LabScenario::new("the producer restarts", PRODUCER),
     ],
     ..Overview::DEFAULT

@@ -19,9 +19,6 @@ pub enum Election {
     Unclean,
     /// Similar to the policy that you write in step `operate`.
     Eligible,
-    /// The name of `Unclean` in release 0.3. It is a variant because `use Election::*` doesn't import constants.
-    #[doc(hidden)]
-    Anybody,
 }
 
 /// The settings of one log.
@@ -101,7 +98,7 @@ impl Policy for Settings {
         let longest = || up().max_by_key(|r| r.records);
         let elected = match self.election {
             Election::InSync => up().find(|r| r.in_sync),
-            Election::Unclean | Election::Anybody => up().find(|r| r.in_sync).or_else(longest),
+            Election::Unclean => up().find(|r| r.in_sync).or_else(longest),
             Election::Eligible => {
                 let all_back = replicas.iter().all(|r| r.up || !r.eligible);
                 up().find(|r| r.eligible && !r.lost_power)

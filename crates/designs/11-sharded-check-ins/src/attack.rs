@@ -14,7 +14,6 @@ use design_kit::lab::Fact;
 use design_kit::replay::Replay;
 use judge::replay::Lab;
 use judge::{Percent, Verdict, at_least, at_most, percent};
-use std::ops::Deref;
 
 /// A customer size and a request rate.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,20 +33,8 @@ const FAILED: Percent = Percent(93.0);
 ///
 /// It passes if only the site that alerts on the mean fails, and both are healthy without the large customer.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The success rates with the alert on the mean and on the fullest shard.

@@ -9,11 +9,8 @@ use crate::trial::{BRIEF, SMALL_SHOPS, SUCCESS_RATE};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 /// The lab settings for the order service when one shop gets 40% of the orders.
-pub(crate) const LARGE_SHOP: &str = "first_half=50 largest=40";
+const LARGE_SHOP: &str = "first_half=50 largest=40";
 
 /// Your choice for each service.
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -8,14 +8,12 @@
 //! | [`trial`], `misconceptions`, `settings` | How the choose step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod facts;
 pub mod growth;
 #[doc(hidden)]
@@ -37,9 +35,6 @@ pub use attack::Attack;
 pub use choose::Configuration;
 pub use growth::{Choice, Key, Watch};
 pub use judge::{Percent, at_least, at_most, percent};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Plan, Quantity, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "11-sharded-check-ins";

@@ -23,8 +23,8 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::ALERT_THRESHOLD.name, knobs::LARGEST_CUSTOMER.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("uneven growth", &[]).formerly("the-first-half-grows-faster"),
-        LabScenario::new("even growth", &[("first_half", "50")]).formerly("both-halves-grow-alike"),
+        LabScenario::new("uneven growth", &[]),
+        LabScenario::new("even growth", &[("first_half", "50")]),
         LabScenario::new("one large customer", &[("first_half", "50"), ("largest", "40")]),
         LabScenario::new(
             "eight times the growth",

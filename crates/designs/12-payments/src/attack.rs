@@ -47,7 +47,7 @@ pub struct Attack {
 
 /// Runs the attack. It passes if only the worker that always retries charges orders twice.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> AttackTrial {
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
     AttackTrial::run::<Outcome>(answer)
 }
 

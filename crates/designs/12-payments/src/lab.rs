@@ -54,7 +54,6 @@ fn setup(values: &KnobValues) -> Setup {
         refund_cost: values.get(&knobs::REFUND_COST),
         margin: values.get(&knobs::MARGIN),
         varies: false,
-        separate_check: false,
     }
 }
 

@@ -8,13 +8,11 @@
 //! | [`trial`], `invariants`, `misconceptions`, `trial::example` | How the operate step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The worksheet's answers, and the published numbers that the ledger recomputes |
-//! | `compat` | Names from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 mod duration;
 pub mod facts;
 #[doc(hidden)]

@@ -5,7 +5,6 @@ use crate::rules::Routing;
 
 pub use crate::incident::{Capacity, INCIDENTS, Incident};
 pub use crate::knobs::setup as setup_from_knobs;
-pub use crate::recording::record;
 pub use crate::sampling::sample;
 pub use crate::system::engine::{Engine, Request};
 pub use crate::system::journal::Entry;

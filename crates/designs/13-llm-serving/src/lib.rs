@@ -9,14 +9,12 @@
 //! | [`soak`], `incident` | The operate step's last test: a series of incidents |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `experiments` | The numbers in the text and in the ledger |
-//! | `recording` | The runs that the essay's grid replays |
-//! | `compat` | Names from earlier releases |
+//! | `sampling` | The runs that the essay's figures replay |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 mod experiments;
 pub mod facts;
 mod incident;
@@ -30,7 +28,6 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
-mod recording;
 pub mod rules;
 mod sampling;
 pub mod setup;

@@ -64,9 +64,6 @@ pub struct Setup {
     pub window: Time,
     /// How long requests keep arriving after the window.
     pub tail: Time,
-    /// Has no effect. It remains so that code written for release 0.8.0 compiles.
-    #[doc(hidden)]
-    pub separate_check: bool,
 }
 
 impl Default for Setup {
@@ -86,7 +83,6 @@ impl Default for Setup {
             measure_after: Time::ZERO,
             window: secs(300),
             tail: Time::ZERO,
-            separate_check: false,
         }
     }
 }

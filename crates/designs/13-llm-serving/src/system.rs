@@ -23,13 +23,6 @@ pub use measure::{Decisions, Outcomes, SLICE, Totals};
 /// The random stream that picks tenant ids, the hot tenant and the replicas that crash.
 const SCENARIO_STREAM: u64 = 13_000;
 
-/// The requests in flight on one replica. Hits and misses are those in its batch.
-pub(crate) struct Load {
-    pub(crate) hits: usize,
-    pub(crate) misses: usize,
-    pub(crate) queued: usize,
-}
-
 /// One run of the fleet.
 pub struct FleetRun {
     pub(crate) simulation: Simulation<Machine>,
@@ -70,15 +63,6 @@ impl FleetRun {
     pub fn finish(mut self) -> Totals {
         self.simulation.run_to_end();
         self.totals()
-    }
-
-    /// The current load of each replica that is up.
-    pub(crate) fn loads(&self) -> Vec<Load> {
-        let load = |engine: &engine::Engine| {
-            let hits = engine.batch.iter().filter(|running| running.hit).count();
-            Load { hits, misses: engine.batch.len() - hits, queued: engine.queue.len() }
-        };
-        self.fleet.borrow().engines.iter().flatten().map(load).collect()
     }
 
     /// What each replica holds, or `None` if it is down.

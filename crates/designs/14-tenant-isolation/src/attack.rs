@@ -34,7 +34,7 @@ pub struct Attack {
 
 /// Runs the attack against shuffle shards, with and without admission control, and against fixed shards.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> AttackTrial {
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
     AttackTrial::run::<Outcome>(answer)
 }
 

@@ -41,7 +41,6 @@ pub(crate) fn system(values: &KnobValues) -> System {
         count: values.get(&knobs::COUNT) as usize,
         flood_rate: values.get(&knobs::FLOOD_RATE),
         duration: secs(values.get(&knobs::DURATION) as u64),
-        separate_check: false,
     }
 }
 

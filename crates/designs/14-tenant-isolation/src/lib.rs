@@ -12,13 +12,11 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`formulas`], [`facts`] | Closed forms, and the numbers in the text |
 //! | `recording` | The runs that the essay's figures replay |
-//! | `compat` | Names from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 pub mod facts;
 pub mod formulas;
 mod incident;

@@ -19,7 +19,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{Percent, percent};
 use sim::Time;
-use std::ops::Deref;
 
 /// Which machines have the fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,20 +62,8 @@ struct AttackResult {
 ///
 /// It passes when only the plan with equal stages lets the fault through.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<AttackResult>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<AttackResult>(answer)
 }
 
 /// Three stages of 4 h. Both plans monitor each region separately, and wait for 20 reads.

@@ -4,7 +4,6 @@ use crate::rules::AlwaysOn;
 use crate::system::{ALL, Fleet, Outcome, System};
 use crate::trial::pooled;
 use crate::{attack, facts, lab};
-use design_kit::claim::ReplayTests;
 use sim::Time;
 
 pub use crate::recording::record;
@@ -13,8 +12,6 @@ pub use crate::system::journal::Entry;
 pub use crate::system::sampling::{errors, poisson};
 pub use crate::trial::example::story::shown_checks;
 
-/// The exercise tests whose replays show a three-part claim's scenarios.
-pub const REPLAY_TESTS: &ReplayTests = crate::compat::claims::REPLAY_TESTS;
 /// In the attack step, a plan lets a fault through if it causes at least this much harm.
 pub const MIN_HARM: f64 = attack::MIN_HARM;
 /// In the attack step, a plan stops a fault if it causes at most this much harm.

@@ -9,13 +9,11 @@
 //! | `trial::invariants` | The safety rules that are checked with made-up rollouts |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 pub mod facts;
 #[doc(hidden)]
 pub mod internal;
@@ -43,9 +41,6 @@ pub use judge::{Percent, at_least, at_most, percent};
 pub use policy::{Answer, Group, Next, Observation, Policy};
 pub use sim::Time;
 pub use system::{hours, minutes};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "15-data-rollout";

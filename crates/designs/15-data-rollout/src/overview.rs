@@ -53,11 +53,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::BAKE_TIME.name, knobs::FAULT_DELAY.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("good change", &[("fault", "none")]).formerly("a-good-change"),
-        LabScenario::new("slow leak", &[]).formerly("it-breaks-machines-after-hours"),
-        LabScenario::new("immediate crash", &[("fault", "crash")]).formerly("it-crashes-machines-at-once"),
-        LabScenario::new("regional fault", &[("fault", "region")]).formerly("one-region-fails"),
-        LabScenario::new("dormant rows", &[("fault", "crash"), ("read_from", "30")]).formerly("its-rows-are-read-late"),
+        LabScenario::new("good change", &[("fault", "none")]),
+        LabScenario::new("slow leak", &[]),
+        LabScenario::new("immediate crash", &[("fault", "crash")]),
+        LabScenario::new("regional fault", &[("fault", "region")]),
+        LabScenario::new("dormant rows", &[("fault", "crash"), ("read_from", "30")]),
     ],
     ..Overview::DEFAULT
 };

@@ -3,9 +3,6 @@
 use judge::Percent;
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// What to do next with the change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {

@@ -39,8 +39,6 @@ pub struct Measured {
     pub stops: Stops,
     /// The policy's responses to made-up inputs.
     pub probes: Probes,
-    /// The count behind `Trial::unsafe_rollouts`.
-    violations: usize,
     /// The course of the runs.
     pub(crate) history: History,
 }
@@ -182,11 +180,8 @@ impl Experiment for Measured {
         example::of(run)
     }
 
-    fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
+    fn probe(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
         self.probes = probe_policy(answer);
-        if system.fault.is_some() && system.spikes > Time::ZERO {
-            self.violations = invariants::count_unsafe(answer);
-        }
     }
 
     /// Compares the answer with a policy that always advances.
@@ -314,21 +309,6 @@ pub(crate) static AVOIDABLE_FREEZE: Metric<Measured, Time> = Metric {
     unit: "s",
     format: |value, _| format_time(value),
     phrase: "of avoidable data freeze (the change had crashed no machine)",
-};
-
-pub(crate) static UNSAFE_ROLLOUTS: Metric<Measured, f64> = Metric {
-    objective: Objective {
-        key: "unsafe_rollouts",
-        axis: Axis::Failure,
-        name: "unsafe made-up rollouts",
-        success_share: false,
-        ask: "does each of your checks apply in every stage and region, and however long the rows stay unread?",
-    },
-    measure: |e| e.violations as f64,
-    to_number: |value| value,
-    unit: "",
-    format: |value, _| format!("{value:.0}"),
-    phrase: "of the made-up rollouts broke a safety rule in the test",
 };
 
 pub(crate) static ROLLOUT_TIME: Metric<Measured, Time> = Metric {

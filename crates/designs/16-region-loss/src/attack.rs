@@ -13,7 +13,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{at_least, at_most};
 use sim::Time;
-use std::ops::Deref;
 
 /// The longest outage that an attack may use.
 const MAX_OUTAGE: Time = mins(60);
@@ -41,20 +40,8 @@ struct AttackResult {
 /// It passes when the control plane recovers only with the break-glass key, and the attack names the cycle that keeps
 /// it down.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<AttackResult>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<AttackResult>(answer)
 }
 
 impl AttackOutcome for AttackResult {

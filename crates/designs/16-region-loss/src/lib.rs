@@ -9,13 +9,11 @@
 //! | [`trial`], `orders`, `probes`, `misconceptions`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `sampling` | The numbers in the text, and the runs in its live figure |
-//! | `compat` | Names and three-part claims from earlier releases |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 pub mod facts;
 #[doc(hidden)]
 pub mod internal;
@@ -43,9 +41,6 @@ pub use judge::{Percent, at_least, at_most, percent};
 pub use plane::Service;
 pub use policy::{Answer, Observation, Order, Policy};
 pub use sim::{Time, ms, secs};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "16-region-loss";

@@ -5,9 +5,6 @@ use crate::scenarios::with_two_regions;
 use crate::trial::USERS_RESTORED;
 use design_kit::trial::ClaimMeasurement;
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 pub use crate::scenarios::{
     Scenario, with_a_surge_and_very_cold_caches, with_a_traffic_surge, with_any_headroom, with_growing_traffic,
     with_growth_after_the_move, with_growth_and_new_machines, with_growth_from_low_headroom, with_high_headroom,

@@ -23,10 +23,10 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::UTILISATION.name, knobs::OUTAGE_DURATION.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("normal headroom", &[]).formerly("two-thirds-busy"),
-        LabScenario::new("high headroom", &[("usual", "45")]).formerly("less-than-half-busy"),
-        LabScenario::new("short control plane outage", SHORT_OUTAGE).formerly("a-shared-service-stops"),
-        LabScenario::new("low headroom and long outage", BUSY_WITH_OUTAGE).formerly("busier-and-a-longer-stop"),
+        LabScenario::new("normal headroom", &[]),
+        LabScenario::new("high headroom", &[("usual", "45")]),
+        LabScenario::new("short control plane outage", SHORT_OUTAGE),
+        LabScenario::new("low headroom and long outage", BUSY_WITH_OUTAGE),
     ],
     ..Overview::DEFAULT
 };

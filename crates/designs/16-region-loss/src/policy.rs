@@ -3,9 +3,6 @@
 use judge::{Percent, percent};
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// What a policy sees, once a minute.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Observation {

@@ -13,7 +13,7 @@ use crate::system::{END, Minute, System, SystemRun, Totals};
 use crate::{FOLDER, mins};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
-use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::experiment::{Experiment, ScenarioSpec};
 use design_kit::format::{fraction, percentage, percentage_near_limit};
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
@@ -65,11 +65,6 @@ impl sim::parts::Merge for Measured {
             self.notable_orders.clone_from(&other.notable_orders);
         }
     }
-}
-
-/// Runs a system with each of `runs` seeds and pools the results.
-pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
-    pool_runs(runs, |seed| SystemRun::new(system, policy(), seed).finish().totals())
 }
 
 pub(crate) fn has_machines(e: &Evidence) -> bool {

@@ -18,7 +18,6 @@ use diagnoses::DIAGNOSES;
 use judge::verdict::{TestId, Verdict};
 use judge::{Percent, at_least, at_most, percent};
 use sim::{Time, secs};
-use std::ops::Deref;
 use std::panic::Location;
 
 /// A fault card.
@@ -136,42 +135,29 @@ enum Against {
     B,
 }
 
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
-}
-
 /// Runs the card against A on both designs as proposed, at 0.85× and 1.25× its load.
 ///
 /// It passes if only B meets the SLO at 0.85×, and B misses it at 1.25×.
 #[track_caller]
-pub fn against_a(answer: fn() -> Cards) -> Judged {
-    strike(TestId::of(Location::caller()), Against::A, move || answer().against_a)
+pub fn against_a(answer: fn() -> Cards) -> AttackTrial {
+    run(TestId::of(Location::caller()), Against::A, move || answer().against_a)
 }
 
 /// Runs the card against B in the same way.
 ///
 /// It passes if B meets the SLO at 0.85×, and only A meets it at 1.25×.
 #[track_caller]
-pub fn against_b(answer: fn() -> Cards) -> Judged {
-    strike(TestId::of(Location::caller()), Against::B, move || answer().against_b)
+pub fn against_b(answer: fn() -> Cards) -> AttackTrial {
+    run(TestId::of(Location::caller()), Against::B, move || answer().against_b)
 }
 
-fn strike(test: TestId, against: Against, card: impl Fn() -> Card + Send + 'static) -> Judged {
+fn run(test: TestId, against: Against, card: impl Fn() -> Card + Send + 'static) -> AttackTrial {
     let attempt = Attempt::by(FOLDER, Outcome::RUNS, test, move || {
-        let card = card();
-        let attack = (Card { fault: card.fault.normalised(), ..card }, against);
+        let attack = (card(), against);
         Outcome::validate(&attack)?;
         Ok(Outcome::run(attack))
     });
-    Judged(AttackTrial::of(&attempt))
+    AttackTrial::of(&attempt)
 }
 
 impl AttackOutcome for Outcome {

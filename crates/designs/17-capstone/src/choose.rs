@@ -8,9 +8,6 @@ use crate::trial::{READ_SUCCESS_RATE, tried};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 /// Your two decisions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {

@@ -1,12 +1,10 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
 use crate::attack::{self, Card};
-use crate::compat::claims::{self, Claim};
 use crate::sizing::{Choice, Fault, Proposal};
 use crate::system::Scenario;
 use design_kit::lab::{KnobValues, LabSettings};
 use design_kit::replay::Replay;
-use judge::claim::Miss;
 
 pub use crate::knobs::FAULT;
 pub use crate::system::measure::CURRENT;
@@ -70,19 +68,4 @@ pub fn replay(card: &Card, seed: u64) -> Replay {
 /// Checks that a card is within the attack step's bounds.
 pub fn validate(card: &Card) -> Result<(), String> {
     attack::validate(card)
-}
-
-/// Checks a three-part claim's predictions.
-pub fn check_predictions(claim: &Claim, choice: &Choice) -> Result<(), Miss> {
-    claims::check_predictions(claim, choice)
-}
-
-/// Checks a three-part claim's bottleneck.
-pub fn check_bottleneck(claim: &Claim, choice: &Choice) -> Result<(), Miss> {
-    claims::check_bottleneck(claim, choice)
-}
-
-/// Checks a three-part claim's crossover point.
-pub fn check_crossover(claim: &Claim) -> Result<(), Miss> {
-    claims::check_crossover(claim)
 }

@@ -1,7 +1,8 @@
 //! The lab's knobs.
 
+use crate::migrate::WithFormerWords;
 use crate::sizing::Fault;
-use design_kit::lab::{AnyKnob, ChoiceKnob, ChoiceOption, Knob, KnobKind, KnobSet, NumberKnob};
+use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob};
 
 /// The fault that both proposals face.
 pub const FAULT: ChoiceKnob<Fault> = ChoiceKnob {
@@ -29,28 +30,6 @@ pub const FAULT: ChoiceKnob<Fault> = ChoiceKnob {
         (Fault::Login, "the identity service is down"),
     ],
 };
-
-/// The faults' words up to release 0.5. They contain spaces, so a list of settings can't use them.
-const FORMER_FAULT_WORDS: [(Fault, &str); 5] = [
-    (Fault::Zone, "zone away"),
-    (Fault::Region, "region away"),
-    (Fault::NetworkPartition, "regions cut"),
-    (Fault::ColdCaches, "caches empty"),
-    (Fault::Login, "no identity"),
-];
-
-/// [`FAULT`], which also accepts its former words so that existing links and commands keep working.
-struct FaultWithFormerWords;
-
-impl AnyKnob for FaultWithFormerWords {
-    fn describe(&self) -> Knob {
-        let mut knob = FAULT.describe();
-        // A value is printed as the first word that it has.
-        knob.words
-            .extend(FORMER_FAULT_WORDS.map(|(fault, word)| (f64::from(fault as u8), word)));
-        knob
-    }
-}
 
 pub(crate) const FAULT_DURATION: NumberKnob = NumberKnob {
     name: "seconds",
@@ -227,7 +206,7 @@ pub(crate) const DOWNTIME_COST: NumberKnob = NumberKnob {
 
 /// All knobs, in display order.
 pub(crate) static KNOBS: KnobSet = KnobSet::new(&[
-    &FaultWithFormerWords,
+    &WithFormerWords(FAULT),
     &FAULT_DURATION,
     &LOAD,
     &PARTITIONS,

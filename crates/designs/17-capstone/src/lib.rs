@@ -10,20 +10,20 @@
 //! | [`trial`], `misconceptions`, `settings` | How the choose step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`figure`] | The numbers and figures in the text |
-//! | `compat` | Names and three-part claims from earlier releases |
+//! | `migrate` | The fault names in older lab links |
 //! | `internal` | Unreleased items for the tests |
 
 pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod facts;
 pub mod figure;
 #[doc(hidden)]
 pub mod internal;
 mod knobs;
 pub mod lab;
+mod migrate;
 mod misconceptions;
 mod overview;
 pub mod predict;
@@ -45,9 +45,6 @@ pub use judge::{Percent, at_least, at_most, percent};
 pub use sim::{Time, ms, secs};
 pub use sizing::{Choice, Fault, Proposal};
 pub use units::{Bytes, Dollars, bytes, dollars, gb, kb, tb};
-
-#[doc(hidden)]
-pub use compat::{Claim, Currency, Expect, Quantity, Resource, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "17-capstone";

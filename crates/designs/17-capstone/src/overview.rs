@@ -21,14 +21,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::LOAD.name, knobs::PARTITIONS.name, knobs::CACHE_REPLICAS.name],
     conditional_knobs: |run| vec![(knobs::LOGIN_SHARE.name, run.knobs.get(&knobs::FAULT) == Fault::Login)],
     scenarios: &[
-        LabScenario::new("steady state", &[("fault", "none")]).formerly("all-is-well"),
-        LabScenario::new("zone outage", &[])
-            .formerly("a-zone-is-down")
-            .approximating(&[("p99_a", "p99_a")]),
-        LabScenario::new("region outage", &[("fault", "region")]).formerly("a-region-is-down"),
-        LabScenario::new("network partition", &[("fault", "partition"), ("seconds", "60")])
-            .formerly("the-regions-are-cut-off"),
-        LabScenario::new("cold caches", &[("fault", "cold-caches")]).formerly("the-caches-are-empty"),
+        LabScenario::new("steady state", &[("fault", "none")]),
+        LabScenario::new("zone outage", &[]).approximating(&[("p99_a", "p99_a")]),
+        LabScenario::new("region outage", &[("fault", "region")]),
+        LabScenario::new("network partition", &[("fault", "partition"), ("seconds", "60")]),
+        LabScenario::new("cold caches", &[("fault", "cold-caches")]),
     ],
     ..Overview::DEFAULT
 };

@@ -13,11 +13,8 @@ use judge::{Report, at_most, guard};
 use std::env;
 use std::panic::Location;
 
-#[doc(hidden)]
-pub use crate::compat::{busy_after_the_loss, utilisation_after_outage};
-
 /// Says how the lab differs from a verdict's scenario.
-pub(crate) const LAB_NOTE: &str = "using your partition and cache replica counts for both proposals";
+const LAB_NOTE: &str = "using your partition and cache replica counts for both proposals";
 
 /// Calculates the utilisation of both choices after a zone outage (A) or a region outage (B), assuming warm caches, and
 /// checks it against the limit.

@@ -25,9 +25,6 @@ pub enum Fault {
     ColdCaches,
     /// The identity service, which both proposals use, is down.
     Login,
-    /// The name of `NetworkPartition` in release 0.3. It is a variant because `use Fault::*` doesn't import constants.
-    #[doc(hidden)]
-    Cut,
 }
 
 /// The two proposals.
@@ -136,8 +133,6 @@ pub struct World {
     pub away: f64,
     /// The cost of an hour in which no depot can scan.
     pub hour: Dollars,
-    /// The longest acceptable visibility lag.
-    pub seen_within: Time,
 }
 
 /// The number of operations that a store or view machine runs concurrently.
@@ -183,7 +178,6 @@ impl Default for World {
             login: percent(20),
             away: 4.0,
             hour: Dollars(100_000.0),
-            seen_within: secs(60),
         }
     }
 }

@@ -41,7 +41,6 @@ pub struct Scenario {
 impl Scenario {
     /// The brief's peak load, with a fault that begins after 15 s and lasts for `seconds`.
     pub fn new(choice: Choice, fault: Fault, seconds: u64) -> Scenario {
-        let fault = fault.normalised();
         let from = secs(15);
         let until = from + secs(seconds);
         Scenario { world: World::default(), choice, load: 1.0, fault, from, until, end: until + secs(1) }

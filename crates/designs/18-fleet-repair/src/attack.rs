@@ -37,7 +37,7 @@ const HEADROOM: u32 = NODES as u32 - NEEDED;
 ///
 /// It passes when only the first leaves too few nodes serving.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> AttackTrial {
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
     AttackTrial::run::<AttackResult>(answer)
 }
 

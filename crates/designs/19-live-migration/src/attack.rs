@@ -32,7 +32,7 @@ const REQUIRED_MINUTES: f64 = 40.0;
 ///
 /// It passes when only the unthrottled import makes the rollback far slower than promised.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> AttackTrial {
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
     AttackTrial::run::<AttackResult>(answer)
 }
 

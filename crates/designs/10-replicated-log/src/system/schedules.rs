@@ -4,9 +4,6 @@ use What::{AnswersLost, Burns, Crashes, Hangs, LosesPower, Restarts};
 use design_kit::lab::ChoiceOption;
 use sim::{Time, secs};
 
-#[doc(hidden)]
-pub use crate::compat::schedules::*;
-
 /// A kind of fault, in a broker or in the producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum What {

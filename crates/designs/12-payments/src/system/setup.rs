@@ -94,9 +94,6 @@ pub struct Setup {
     pub margin: f64,
     /// Whether the seed varies the fault's duration by up to 50%, so that a policy can't time it.
     pub varies: bool,
-    /// Has no effect. Kept for code written against release 0.9.
-    #[doc(hidden)]
-    pub separate_check: bool,
 }
 
 impl Setup {

@@ -43,9 +43,6 @@ pub struct System {
     pub flood_rate: f64,
     /// The length of the measured period.
     pub duration: Time,
-    /// Has no effect. It remains so that code written for release 0.8.0 compiles.
-    #[doc(hidden)]
-    pub separate_check: bool,
 }
 
 impl System {

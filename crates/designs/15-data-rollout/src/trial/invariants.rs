@@ -76,7 +76,7 @@ struct Failure {
 pub(crate) fn bad_changes(policy: &dyn Fn() -> Answer) -> Option<Counterexample> {
     let regional = (0..REGIONS.len())
         .flat_map(|region| LATER_STAGES.map(|onset| Rollout { symptom: Symptom::Regional(region), onset }));
-    let mut rollouts = severe_faults(UNREAD_FOR);
+    let mut rollouts = severe_faults();
     rollouts.extend(regional);
     first_failure(&rollouts, policy)
 }
@@ -86,23 +86,16 @@ pub(crate) fn good_changes(policy: &dyn Fn() -> Answer) -> Option<Counterexample
     first_failure(&at_every_onset(Symptom::Spike), policy)
 }
 
-/// Counts the severe faults that the policy mishandles. A simulated test pays for this, so its rows are dormant for
-/// only two weeks.
-pub(crate) fn count_unsafe(policy: &dyn Fn() -> Answer) -> usize {
-    let rollouts = severe_faults(hours(14 * 24));
-    rollouts.iter().filter_map(|rollout| rollout.run(policy())).count()
-}
-
 fn first_failure(rollouts: &[Rollout], policy: &dyn Fn() -> Answer) -> Option<Counterexample> {
     rollouts.iter().find_map(|rollout| rollout.run(policy()))?.explain()
 }
 
-fn severe_faults(unread_for: Time) -> Vec<Rollout> {
+fn severe_faults() -> Vec<Rollout> {
     let mut rollouts = at_every_onset(Symptom::AllDown);
     for region in [None].into_iter().chain((0..REGIONS.len()).map(Some)) {
         rollouts.append(&mut at_every_onset(Symptom::Errors(region)));
     }
-    rollouts.push(Rollout { symptom: Symptom::Dormant, onset: Onset::At(unread_for) });
+    rollouts.push(Rollout { symptom: Symptom::Dormant, onset: Onset::At(UNREAD_FOR) });
     rollouts
 }
 

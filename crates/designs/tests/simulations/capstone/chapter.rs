@@ -1,12 +1,10 @@
 //! Checks that design 17 behaves as its chapter describes: neither proposal dominates, and one requirement decides
 //! between them.
 
-use designs::capstone::claims::{prefer, turn};
 use designs::capstone::sizing::{World, on_the_table};
 use designs::capstone::system::{BEFORE, DURING, PHASES, PartitionRun, Scenario, Totals};
-use designs::capstone::{Card, Cards, Choice, Fault, Plan, Proposal, Quantity, at_most, ms, percent, secs};
+use designs::capstone::{Card, Cards, Choice, DESIGN, Dollars, Fault, Plan, Proposal, at_most, ms, percent, secs};
 use designs::capstone::{attack, choose};
-use judge::claim::Preference;
 
 fn scenario(choice: Choice, fault: Fault) -> Scenario {
     Scenario::new(choice, fault, 60)
@@ -51,22 +49,27 @@ fn one_requirement_reverses_the_decision() {
 }
 
 #[test]
-fn each_quantity_has_at_most_one_crossover() {
-    let (a, b) = (Preference::new("A", ""), Preference::new("B", ""));
-    for (quantity, values, first, then) in [
-        (Quantity::DowntimeCostPerHour, [20_000.0, 45_400.0, 200_000.0], a, b),
-        (Quantity::RegionDowntime, [0.5, 1.82, 10.0], a, b),
-        (Quantity::Reads, [100_000.0, 747_000.0, 1_500_000.0], b, a),
-        (Quantity::MaxVisibilityLag, [0.2, 1.4, 60.0], a, b),
-    ] {
-        let [low, middle, high] = values;
-        assert!(prefer(&turn(quantity, low)) == first, "{quantity:?} {low}");
-        assert!(prefer(&turn(quantity, high)) == then, "{quantity:?} {high}");
-        assert!(prefer(&turn(quantity, middle * 0.8)) == first, "{quantity:?} {middle}");
-        assert!(prefer(&turn(quantity, middle * 1.25)) == then, "{quantity:?} {middle}");
-    }
+fn the_cheaper_proposal_changes_at_each_break_even_point() {
+    let brief = World::default();
+    let is_a_cheaper = |world: World| {
+        let [a, b] = Proposal::BOTH.map(|proposal| world.year(&world.suited(proposal)).0);
+        a < b
+    };
+    let facts = (DESIGN.facts)();
+    // Whether A is cheaper far below, just below, just above and far above the point.
+    let around = |key: &str, expected: f64, world_with: &dyn Fn(f64) -> World| {
+        let point = facts.iter().find(|fact| fact.key == key).unwrap().value;
+        assert!((point / expected - 1.0).abs() < 0.05, "{key}: {point}");
+        [0.2, 0.8, 1.25, 5.0].map(|factor| is_a_cheaper(world_with(point * factor)))
+    };
+    let by_cost = around("flip_hour", 45_400.0, &|cost| World { hour: Dollars(cost), ..brief });
+    assert_eq!(by_cost, [true, true, false, false]);
+    let by_downtime = around("flip_away", 1.82, &|hours| World { away: hours, ..brief });
+    assert_eq!(by_downtime, [true, true, false, false]);
+    let by_reads = around("flip_reads", 747_000.0, &|reads| World { reads, ..brief });
+    assert_eq!(by_reads, [false, false, true, true]);
     for days in [1.0, 30.0, 400.0] {
-        assert!(prefer(&turn(Quantity::HistoryDays, days)) == b, "{days}");
+        assert!(!is_a_cheaper(World { days, ..brief }), "{days}");
     }
 }
 

@@ -2,7 +2,6 @@
 
 mod cards;
 mod chapter;
-mod compat;
 mod measurements;
 mod sizing;
 

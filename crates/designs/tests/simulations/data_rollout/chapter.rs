@@ -330,7 +330,7 @@ fn holding_while_machines_are_down_is_not_diagnosed_as_ignoring_them() {
 
 #[test]
 fn attack_feedback_matches_the_runs() {
-    let verdict_on = |answer: fn() -> Attack| attack::strike(answer).verdict();
+    let verdict_on = |answer: fn() -> Attack| attack::run(answer).verdict();
     let v = verdict_on(|| Attack {
         read_from: hours(48),
         shows_after: hours(48),

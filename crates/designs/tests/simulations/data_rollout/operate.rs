@@ -1,7 +1,7 @@
 //! The operate step's scenarios, made-up rollouts and examples.
 
 use design_kit::testing::{assert_recording_changes_nothing, assert_scenarios_replay};
-use designs::data_rollout::internal::{Entry, MAX_HARM, MIN_HARM, REPLAY_TESTS, harm_as_an_attack, shown_checks};
+use designs::data_rollout::internal::{Entry, MAX_HARM, MIN_HARM, harm_as_an_attack, shown_checks};
 use designs::data_rollout::operate::{
     Scenario, bad_change_on_a_noisy_day, crash_loop, dormant_rows, good_change, good_change_on_a_noisy_day,
     made_up_rollouts, made_up_spikes, regional_fault, slow_leak,
@@ -105,12 +105,4 @@ fn a_hold_is_shown_only_if_it_is_the_first_to_see_the_fault_or_the_last() {
     assert_eq!(shown_checks(&checks, None), [1, 5]);
     assert_eq!(shown_checks(&checks, Some(minutes(15))), [1, 3, 5]);
     assert_eq!(shown_checks(&checks[2..], None), [0, 3]);
-}
-
-#[test]
-fn every_replay_test_exists_in_the_exercise() {
-    let source = include_str!("../../../../../exercises/15-data-rollout/tests/step3_operate.rs");
-    for (_, test) in REPLAY_TESTS {
-        assert!(source.contains(&format!("fn {test}(")), "{test}");
-    }
 }

@@ -1,7 +1,7 @@
 //! The calculate and attack steps. `cargo xtask verify` checks their stored answers.
 
 use design_kit::testing::assert_lab_accepts;
-use designs::fleet_repair::attack::strike;
+use designs::fleet_repair::attack;
 use designs::fleet_repair::{Attack, Time, calculate, lab, minutes, secs};
 
 #[test]
@@ -32,7 +32,7 @@ fn formulas_that_count_instead_pass_with_their_conclusions() {
 #[test]
 fn an_attack_out_of_bounds_is_told_the_limit() {
     let assert_told = |answer: fn() -> Attack, limit: &str| {
-        let verdict = strike(answer).verdict();
+        let verdict = attack::run(answer).verdict();
         assert!(!verdict.passed && verdict.observed.contains(limit), "{verdict:?}");
     };
     assert_told(|| Attack { alarms: 0, works_for: minutes(2) }, "between 1 and 120");
@@ -44,7 +44,7 @@ fn an_attack_out_of_bounds_is_told_the_limit() {
 
 #[test]
 fn one_passed_check_is_enough_and_the_lab_reproduces_it() {
-    let report = strike(|| Attack { alarms: 70, works_for: minutes(1) }).report();
+    let report = attack::run(|| Attack { alarms: 70, works_for: minutes(1) }).report();
     assert!(report.verdict.passed, "{:?}", report.verdict);
     let settings = report.scenario.unwrap().lab;
     assert_lab_accepts(&lab::LAB, &settings);
@@ -53,7 +53,7 @@ fn one_passed_check_is_enough_and_the_lab_reproduces_it() {
 
 #[test]
 fn a_harmless_attack_is_told_that_the_fleet_never_ran_short() {
-    let verdict = strike(|| Attack { alarms: 1, works_for: minutes(0) }).verdict();
+    let verdict = attack::run(|| Attack { alarms: 1, works_for: minutes(0) }).verdict();
     assert_eq!(verdict.observed.matches("never fell below").count(), 2, "{verdict:?}");
 }
 

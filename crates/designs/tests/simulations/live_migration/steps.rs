@@ -1,7 +1,7 @@
 //! The calculate and attack steps. `cargo xtask verify` checks their stored answers.
 
 use design_kit::testing::assert_lab_accepts;
-use designs::live_migration::attack::strike;
+use designs::live_migration::attack;
 use designs::live_migration::{Attack, Time, calculate, hours, lab, minutes, secs};
 
 #[test]
@@ -25,7 +25,7 @@ fn attack(import_rate: u32, rollback_after: Time) -> Attack {
 
 #[track_caller]
 fn assert_told(answer: fn() -> Attack, words: &str) {
-    let verdict = strike(answer).verdict();
+    let verdict = attack::run(answer).verdict();
     let feedback = format!("{} {}", verdict.observed, verdict.instead);
     assert!(!verdict.passed && feedback.contains(words), "{verdict:?}");
 }
@@ -44,12 +44,12 @@ fn the_orders_time_is_blamed_only_if_another_would_pass() {
     assert_told(|| attack(1_200, hours(24)), "whenever the rollback is ordered");
     assert_told(|| attack(1_300, minutes(1)), "the order stopped the import");
     assert_told(|| attack(1_300, hours(24)), "the import ended after 25.6 min");
-    assert!(strike(|| attack(1_300, minutes(26))).verdict().passed);
+    assert!(attack::run(|| attack(1_300, minutes(26))).verdict().passed);
 }
 
 #[test]
 fn a_passing_attack_is_told_its_result_and_the_lab_reproduces_it() {
-    let report = strike(|| attack(1_999, secs(1_000))).report();
+    let report = attack::run(|| attack(1_999, secs(1_000))).report();
     let verdict = &report.verdict;
     assert!(
         verdict.passed && verdict.observed.contains("took 50 min"),

@@ -3,7 +3,6 @@
 mod engine;
 mod feedback;
 mod model;
-mod recording;
 mod routing;
 mod sampling;
 mod soak;

@@ -8,14 +8,14 @@ mod shortcuts;
 mod solution;
 
 mod attack {
-    use designs::region_loss::attack::{Attack, strike};
+    use designs::region_loss::attack::{self, Attack};
     use designs::region_loss::mins;
     use designs::region_loss::plane::Service;
 
     #[test]
     fn a_short_outage_of_the_right_service_is_told_that_it_was_too_short() {
         const CYCLE: &[Service] = &[Service::Table, Service::Secrets, Service::Console, Service::SignIn];
-        let report = strike(|| Attack { stops: Service::Names, lasting: mins(19), circle: CYCLE }).report();
+        let report = attack::run(|| Attack { stops: Service::Names, lasting: mins(19), circle: CYCLE }).report();
         assert!(
             report.belief.is_none() && report.instead.contains("ended too soon"),
             "{report}"

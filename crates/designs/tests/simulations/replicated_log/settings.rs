@@ -1,6 +1,6 @@
-//! The default settings, their former names, and the losses that each one prevents.
+//! The default settings, and the losses that each one prevents.
 
-use designs::replicated_log::internal::{is_reused, normalised, schedules, system_with};
+use designs::replicated_log::internal::{is_reused, schedules, system_with};
 use designs::replicated_log::system::schedules::Blow;
 use designs::replicated_log::system::{Fate, System, SystemRun};
 use designs::replicated_log::{Configuration, Election, Settings, choose};
@@ -37,11 +37,12 @@ fn each_setting_prevents_a_different_kind_of_loss() {
 }
 
 #[test]
-fn the_former_name_of_unclean_election_can_be_glob_imported() {
-    use designs::replicated_log::Election::*;
-    let [former, current] = [Anybody, Unclean].map(|election| Settings { election, ..Settings::RECOMMENDED });
-    assert_eq!(normalised(former), current);
-    let mixed = Configuration { audit: former, clicks: current, ticker: former };
+fn reusing_the_audit_logs_settings_is_detected() {
+    let same = Settings::RECOMMENDED;
+    let other = Settings { election: Election::Unclean, ..same };
     let [clicks, ticker] = [choose::clicks_leader_crash(), choose::ticker_steady_state()].map(|c| c.scenario.select);
-    assert!(is_reused(&clicks(mixed)) && is_reused(&ticker(mixed)));
+    let reused = Configuration { audit: same, clicks: same, ticker: same };
+    assert!(is_reused(&clicks(reused)) && is_reused(&ticker(reused)));
+    let distinct = Configuration { audit: other, ..reused };
+    assert!(!is_reused(&clicks(distinct)) && !is_reused(&ticker(distinct)));
 }
