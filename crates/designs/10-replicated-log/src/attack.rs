@@ -4,7 +4,7 @@
 use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::policy::{Election, Settings};
-use crate::system::schedules::{Blow, What};
+use crate::system::schedules::{FaultKind, ScheduledFault};
 use crate::system::{FLUSH_EVERY, Fate, System, SystemRun};
 use crate::trial::{Log, pooled};
 use design_kit::Comparison;
@@ -68,7 +68,7 @@ impl AttackOutcome for Outcome {
     fn run(attack: Attack) -> Outcome {
         let lost = |(_, election)| {
             let system = system(&attack, election);
-            pooled(&system, Self::RUNS, &|| Log::set(system.settings)).each(Fate::Lost)
+            pooled(&system, Self::RUNS, &|| Log::with_settings(system.settings)).per_run(Fate::Lost)
         };
         Outcome { attack, lost: SIDES.map(lost) }
     }
@@ -127,22 +127,22 @@ impl AttackOutcome for Outcome {
 }
 
 fn system(attack: &Attack, election: Election) -> System {
-    let fault = |broker, what, from, lasts| Blow { broker, what, from, until: from + lasts };
-    let blows = vec![
-        fault(1, What::Crashes, attack.b_crashes, CRASH_DURATION),
-        fault(2, What::Crashes, attack.c_crashes, CRASH_DURATION),
-        fault(0, What::LosesPower, attack.a_loses_power, POWER_CUT_DURATION),
+    let fault = |broker, kind, from, lasts| ScheduledFault { broker, kind, from, until: from + lasts };
+    let faults = vec![
+        fault(1, FaultKind::Crashes, attack.b_crashes, CRASH_DURATION),
+        fault(2, FaultKind::Crashes, attack.c_crashes, CRASH_DURATION),
+        fault(0, FaultKind::LosesPower, attack.a_loses_power, POWER_CUT_DURATION),
     ];
-    System { settings: Settings { election, ..Settings::RECOMMENDED }, blows, ..System::default() }
+    System { settings: Settings { election, ..Settings::RECOMMENDED }, faults, ..System::default() }
 }
 
 impl Attack {
     /// Whether the leader is the only ISR member when it comes back.
     fn isolates_leader(&self) -> bool {
-        let System { notices, catches_up, .. } = System::default();
+        let System { crash_detection, catch_up_time, .. } = System::default();
         let is_out = |crashes: Time| {
-            crashes + notices < self.a_loses_power + POWER_CUT_DURATION
-                && self.a_loses_power < crashes + CRASH_DURATION + catches_up
+            crashes + crash_detection < self.a_loses_power + POWER_CUT_DURATION
+                && self.a_loses_power < crashes + CRASH_DURATION + catch_up_time
         };
         is_out(self.b_crashes) && is_out(self.c_crashes)
     }

@@ -27,15 +27,21 @@ fn scenario(knobs: &'static str, description: &'static str, select: fn(Configura
 }
 
 fn audit(configuration: Configuration) -> Log {
-    Log::set(configuration.audit)
+    Log::with_settings(configuration.audit)
 }
 
 fn clicks(configuration: Configuration) -> Log {
-    Log { reused: configuration.clicks == configuration.audit, ..Log::set(configuration.clicks) }
+    Log {
+        reused: configuration.clicks == configuration.audit,
+        ..Log::with_settings(configuration.clicks)
+    }
 }
 
 fn ticker(configuration: Configuration) -> Log {
-    Log { reused: configuration.ticker == configuration.audit, ..Log::set(configuration.ticker) }
+    Log {
+        reused: configuration.ticker == configuration.audit,
+        ..Log::with_settings(configuration.ticker)
+    }
 }
 
 /// Audit log: both followers crash, and then the leader is destroyed.

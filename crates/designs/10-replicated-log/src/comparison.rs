@@ -1,6 +1,6 @@
 //! Presents two logs under the same fault schedule, for the lab and for replays.
 
-use crate::system::schedules::{Blow, What};
+use crate::system::schedules::{FaultKind, ScheduledFault};
 use crate::system::{Fate, SystemRun, Totals, WRITES};
 use design_kit::comparison::{Side, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
@@ -19,13 +19,13 @@ const BROKERS: [&str; 3] = ["broker A", "broker B", "broker C"];
 /// The bad outcomes for a record, with their labels and colours.
 const BAD_OUTCOMES: [(Fate, &str, Tone); 3] = [
     (Fate::Lost, "lost", Tone::Fail),
-    (Fate::Refused, "timed out", Tone::Perf),
-    (Fate::Doubled, "duplicated", Tone::Cost),
+    (Fate::TimedOut, "timed out", Tone::Perf),
+    (Fate::Duplicated, "duplicated", Tone::Cost),
 ];
 
 /// Describes the bad outcomes of an average run.
 pub(crate) fn describe_outcomes(totals: &Totals) -> String {
-    let [lost, timed_out, duplicated] = BAD_OUTCOMES.map(|(fate, ..)| number(totals.each(fate), 0, ""));
+    let [lost, timed_out, duplicated] = BAD_OUTCOMES.map(|(fate, ..)| number(totals.per_run(fate), 0, ""));
     let records = |count: &str| if count == "1" { "record" } else { "records" };
     let were = |count: &str| if count == "1" { "was" } else { "were" };
     format!(
@@ -47,7 +47,7 @@ impl Comparison for Pair {
     }
 
     fn progress(&self) -> f64 {
-        let end = WRITES + self.sides[0].run.system.patience;
+        let end = WRITES + self.sides[0].run.system.delivery_timeout;
         progress_until(self.sides.each_ref().map(|side| side.run.now()), end)
     }
 
@@ -92,23 +92,35 @@ impl Pair {
         let mut facts = Vec::new();
         for (i, t) in totals.iter().enumerate() {
             let column = Column::new(i, self.sides[i].name);
-            let fact = Fact::new("lost", "Acknowledged records lost", t.each(Fate::Lost), "", 0);
+            let fact = Fact::new("lost", "Acknowledged records lost", t.per_run(Fate::Lost), "", 0);
             facts.push(column.fact(Axis::Failure, fact));
-            let fact = Fact::new("refused", "Records timed out", t.each(Fate::Refused), "", 0);
+            let fact = Fact::new("refused", "Records timed out", t.per_run(Fate::TimedOut), "", 0);
             facts.push(column.fact(Axis::Failure, fact));
             let fact = Fact::new(
                 "there",
                 "Records timed out but in the log",
-                t.there_anyway as f64,
+                t.stored_after_timeout as f64,
                 "",
                 0,
             );
             facts.push(column.fact(Axis::Failure, fact));
-            let fact = Fact::new("doubled", "Records duplicated", t.each(Fate::Doubled), "", 0);
+            let fact = Fact::new("doubled", "Records duplicated", t.per_run(Fate::Duplicated), "", 0);
             facts.push(column.fact(Axis::Cost, fact));
-            let fact = Fact::new("p50", "Median ack latency", t.times.quantile(0.5).as_ms(), "ms", 0);
+            let fact = Fact::new(
+                "p50",
+                "Median ack latency",
+                t.ack_latencies.quantile(0.5).as_ms(),
+                "ms",
+                0,
+            );
             facts.push(column.fact(Axis::Performance, fact));
-            let fact = Fact::new("p99", "p99 ack latency", t.times.quantile(0.99).as_ms(), "ms", 0);
+            let fact = Fact::new(
+                "p99",
+                "p99 ack latency",
+                t.ack_latencies.quantile(0.99).as_ms(),
+                "ms",
+                0,
+            );
             facts.push(column.fact(Axis::Performance, fact));
         }
         facts
@@ -116,10 +128,10 @@ impl Pair {
 
     fn table(&self, totals: &[Totals; 2]) -> Table {
         let row = |(fate, word): (Fate, &str)| {
-            let [a, b] = totals.each_ref().map(|t| number(t.each(fate), 0, ""));
+            let [a, b] = totals.each_ref().map(|t| number(t.per_run(fate), 0, ""));
             vec![word.into(), a, b]
         };
-        let fates = [(Fate::Kept, "stored")]
+        let fates = [(Fate::Stored, "stored")]
             .into_iter()
             .chain(BAD_OUTCOMES.map(|(fate, word, _)| (fate, word)));
         Table {
@@ -138,26 +150,27 @@ fn timeline(run: &SystemRun, about: About) -> Lanes {
     let mut lanes = names.fold(Lanes::new(about).range(0.0, WRITES.as_secs()), |lanes, name| {
         lanes.lane(*name)
     });
-    let begun = |fault: &&Blow| fault.broker < brokers && fault.from <= now;
-    let faults = || system.blows.iter().filter(begun);
+    let begun = |fault: &&ScheduledFault| fault.broker < brokers && fault.from <= now;
+    let faults = || system.faults.iter().filter(begun);
     for (i, &(from, leader)) in run.leaders().iter().enumerate() {
         let Some(leader) = leader else { continue };
         let next = run.leaders().get(i + 1).map_or(now, |(at, _)| *at);
-        let ends = faults()
-            .filter(|b| b.broker == leader && b.from > from && !matches!(b.what, What::AnswersLost | What::Restarts));
+        let ends = faults().filter(|b| {
+            b.broker == leader && b.from > from && !matches!(b.kind, FaultKind::AcksLost | FaultKind::Restarts)
+        });
         let until = ends.map(|fault| fault.from).fold(next, Time::min);
         lanes = lanes.bar(leader, from.as_secs(), until.as_secs(), Tone::A, "leader");
     }
     for fault in faults() {
         let (from, until) = (fault.from.as_secs(), fault.until.min(now).as_secs());
         let bar = |lanes: Lanes, label| lanes.bar(fault.broker, from, until, Tone::Plain, label);
-        lanes = match fault.what {
-            What::Crashes => bar(lanes, "down"),
-            What::Hangs => bar(lanes, "hung"),
-            What::LosesPower => bar(lanes, "no power"),
-            What::Burns => bar(lanes, "destroyed"),
-            What::AnswersLost => lanes.shade(from, until, "acks lost"),
-            What::Restarts => lanes.event(from, "producer restarts"),
+        lanes = match fault.kind {
+            FaultKind::Crashes => bar(lanes, "down"),
+            FaultKind::Hangs => bar(lanes, "hung"),
+            FaultKind::LosesPower => bar(lanes, "no power"),
+            FaultKind::Destroyed => bar(lanes, "destroyed"),
+            FaultKind::AcksLost => lanes.shade(from, until, "acks lost"),
+            FaultKind::Restarts => lanes.event(from, "producer restarts"),
         };
     }
     let records = run.records();

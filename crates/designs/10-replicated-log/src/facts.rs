@@ -2,7 +2,7 @@
 
 use crate::lab::{LAB, system_with};
 use crate::policy::{Acks, Election, Settings};
-use crate::system::schedules::{Blow, What};
+use crate::system::schedules::{FaultKind, ScheduledFault};
 use crate::system::{Fate, System, SystemRun, Totals, WRITES};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use models::{Model, exactly, input, output};
@@ -15,11 +15,11 @@ pub fn answers() -> Vec<Fact> {
 
 /// Extra timeouts per record that min ISR 2 saves, given the probability that the last broker is destroyed and the
 /// delivery timeout.
-fn timeouts_per_record_saved(p_destroyed: f64, patience: Time) -> f64 {
+fn timeouts_per_record_saved(p_destroyed: f64, delivery_timeout: Time) -> f64 {
     let with_min_isr = |min_in_sync| {
         let settings = Settings { min_in_sync, ..Settings::RECOMMENDED };
         mean_losses(p_destroyed, |system| {
-            SystemRun::new(&System { settings, patience, ..system.clone() }, None, SEED)
+            SystemRun::new(&System { settings, delivery_timeout, ..system.clone() }, None, SEED)
                 .finish()
                 .totals()
         })
@@ -31,7 +31,7 @@ fn timeouts_per_record_saved(p_destroyed: f64, patience: Time) -> f64 {
 /// All of the design's facts.
 pub fn all() -> Vec<Fact> {
     let mut all = answers();
-    let timeout = System::default().patience;
+    let timeout = System::default().delivery_timeout;
     all.extend([
         Fact::new(
             "price_tenth",
@@ -75,12 +75,17 @@ pub const ALONE: Model = Model {
     outputs: &[output("lost", "Acknowledged records lost", "%", 1)],
     run: |values| {
         let [cut] = exactly(values)?;
-        let follower = |broker| Blow { broker, what: What::Crashes, from: WRITES.scale(cut / 100.0), until: WRITES };
-        let leader = Blow { broker: 0, what: What::Crashes, from: WRITES, until: WRITES + secs(60) };
+        let follower = |broker| ScheduledFault {
+            broker,
+            kind: FaultKind::Crashes,
+            from: WRITES.scale(cut / 100.0),
+            until: WRITES,
+        };
+        let leader = ScheduledFault { broker: 0, kind: FaultKind::Crashes, from: WRITES, until: WRITES + secs(60) };
         let settings = Settings { acks: Acks::Leader, election: Election::Unclean, ..Settings::RECOMMENDED };
-        let system = System { settings, blows: vec![follower(1), follower(2), leader], ..System::default() };
+        let system = System { settings, faults: vec![follower(1), follower(2), leader], ..System::default() };
         let totals = SystemRun::new(&system, None, SEED).finish().totals();
-        let (lost, kept) = (totals.each(Fate::Lost), totals.each(Fate::Kept));
+        let (lost, kept) = (totals.per_run(Fate::Lost), totals.per_run(Fate::Stored));
         Ok(vec![100.0 * lost / (lost + kept)])
     },
 };
@@ -89,6 +94,6 @@ pub const ALONE: Model = Model {
 /// `p_destroyed`.
 fn mean_losses(p_destroyed: f64, run: impl Fn(&System) -> Totals) -> [f64; 2] {
     let [survived, destroyed] = ["schedule=both", "schedule=last-burns"].map(|knobs| run(&system_with(knobs)));
-    [Fate::Lost, Fate::Refused]
-        .map(|fate| (1.0 - p_destroyed) * survived.each(fate) + p_destroyed * destroyed.each(fate))
+    [Fate::Lost, Fate::TimedOut]
+        .map(|fate| (1.0 - p_destroyed) * survived.per_run(fate) + p_destroyed * destroyed.per_run(fate))
 }

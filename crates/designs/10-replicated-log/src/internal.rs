@@ -1,7 +1,7 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
 use crate::system::System;
-use crate::system::schedules::{Blow, OPTIONS};
+use crate::system::schedules::{OPTIONS, ScheduledFault};
 use crate::trial::Log;
 
 pub use crate::system::journal::Entry;
@@ -13,7 +13,7 @@ pub fn system_with(settings: &str) -> System {
 }
 
 /// Each of the lab's schedules, with its word on the command line.
-pub fn schedules() -> Vec<(&'static str, &'static [Blow])> {
+pub fn schedules() -> Vec<(&'static str, &'static [ScheduledFault])> {
     OPTIONS
         .iter()
         .map(|option| (option.word, option.value.faults()))

@@ -40,12 +40,12 @@ fn system(values: &KnobValues, policy: AckPolicy) -> System {
             election: values.get(&knobs::ELECTION),
             idempotent: values.get(&knobs::IDEMPOTENT),
         },
-        blows: values.get(&knobs::SCHEDULE).faults().into(),
+        faults: values.get(&knobs::SCHEDULE).faults().into(),
         rate: values.get(&knobs::WRITE_RATE),
-        patience: secs(values.get(&knobs::DELIVERY_TIMEOUT) as u64),
-        notices: secs(values.get(&knobs::CRASH_DETECTION) as u64),
-        drops: secs(values.get(&knobs::MAX_REPLICA_LAG) as u64),
-        copies: ms(values.get(&knobs::REPLICATION_LATENCY) as u64),
+        delivery_timeout: secs(values.get(&knobs::DELIVERY_TIMEOUT) as u64),
+        crash_detection: secs(values.get(&knobs::CRASH_DETECTION) as u64),
+        max_replica_lag: secs(values.get(&knobs::MAX_REPLICA_LAG) as u64),
+        replication_latency: ms(values.get(&knobs::REPLICATION_LATENCY) as u64),
         ..System::default()
     }
 }

@@ -22,7 +22,7 @@ fn waits_for_followers(e: &Evidence) -> bool {
 /// Whether the policy's needless waiting for a leader accounts for at least half of the timeouts.
 fn waiting_caused_timeouts(e: &Evidence) -> bool {
     e.decisions.named_unavailable == 0
-        && 2.0 * needless_wait(e) * e.scenario.system.rate >= e.totals.each(Fate::Refused)
+        && 2.0 * needless_wait(e) * e.scenario.system.rate >= e.totals.per_run(Fate::TimedOut)
 }
 
 fn probes(e: &Evidence) -> Probes {
@@ -31,7 +31,7 @@ fn probes(e: &Evidence) -> Probes {
 
 /// Formats the number of records per run with this fate.
 fn count(e: &Evidence, fate: Fate) -> String {
-    format_count(e.totals.each(fate))
+    format_count(e.totals.per_run(fate))
 }
 
 /// Misconceptions about the settings (step `choose`).
@@ -143,7 +143,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "with one follower down, the ISR was below the minimum, so the leader rejected writes and {} records \
                  timed out",
-                count(e, Fate::Refused)
+                count(e, Fate::TimedOut)
             )
         },
         ask: "with your settings, how many brokers can be down before the leader rejects writes?",
@@ -156,7 +156,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "the records were already in the log and only their acks were lost, so the producer's retries \
                  duplicated {} of them",
-                count(e, Fate::Doubled)
+                count(e, Fate::Duplicated)
             )
         },
         ask: "what does the producer know about a record when no acknowledgement arrives?",
@@ -197,7 +197,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "the followers came back before the old leader did, but none of them could be elected, so {} records \
                  timed out",
-                count(e, Fate::Refused)
+                count(e, Fate::TimedOut)
             )
         },
         ask: "which matters more to this service: old records or new ones?",
@@ -231,7 +231,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "with just one broker down, this policy rejected writes and {} records timed out",
-                count(e, Fate::Refused)
+                count(e, Fate::TimedOut)
             )
         },
         ask: "why are you paying for a third replica?",
@@ -270,7 +270,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "a replica with every acknowledged record was up, but this policy kept waiting, and {} records timed \
                  out",
-                count(e, Fate::Refused)
+                count(e, Fate::TimedOut)
             )
         },
         ask: "which records were acknowledged after that replica left the ISR?",
@@ -306,7 +306,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "all three brokers had lost power, and this policy never elected any of them, so {} records timed \
                  out",
-                count(e, Fate::Refused)
+                count(e, Fate::TimedOut)
             )
         },
         ask: "once all three brokers are back, what is left to wait for?",
@@ -319,7 +319,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "this policy did elect a leader, but it waited too long: {}, and {} records timed out",
                 describe_wait(e),
-                count(e, Fate::Refused)
+                count(e, Fate::TimedOut)
             )
         },
         ask: "what could this policy still learn by waiting?",

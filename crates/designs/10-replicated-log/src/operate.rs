@@ -18,7 +18,7 @@ fn scenario(knobs: &'static str, description: &'static str) -> Scenario {
 }
 
 fn with_spec(spec: ScenarioSpec<System>) -> Scenario {
-    Scenario { spec, misconceptions: misconceptions::OPERATE, select: Log::ruled }
+    Scenario { spec, misconceptions: misconceptions::OPERATE, select: Log::with_policy }
 }
 
 /// The leader is down for a minute.

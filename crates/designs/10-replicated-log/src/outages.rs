@@ -19,17 +19,17 @@ const RUNS: usize = 6;
 /// The interval between records, each of which causes a call to `accepts`.
 const RECORD_INTERVAL: Time = ms(10);
 /// When the eligible replicas fail, counting from the first record.
-const FAILS: Time = secs(45);
+const FAILURE_TIME: Time = secs(45);
 /// When the first brokers are back, and the calls to `elect` begin.
-const SOON: Time = secs(60);
+const FIRST_RETURN: Time = secs(60);
 /// Five minutes after that.
-const LATE: Time = secs(360);
+const SECOND_RETURN: Time = secs(360);
 const NEVER: Time = Time::MAX;
 /// How long a policy may take to elect a leader once the last broker is back.
 const ELECTION_DEADLINE: Time = secs(30);
 
 /// The index of broker C, which has the most acknowledged records in every outage.
-const BEST: usize = 2;
+const MOST_COMPLETE: usize = 2;
 
 /// What happens to brokers A, B and C. A was the leader, and a replica that isn't eligible crashed before the others.
 struct Outage {
@@ -40,23 +40,23 @@ struct Outage {
     /// Each log's length after the faults. All of these records were acknowledged.
     records: [u64; 3],
     /// How long the new leader is the only member of the ISR.
-    alone: Time,
+    isolated_for: Time,
 }
 
 const BOTH_LOST_POWER: Outage = Outage {
     description: "both eligible replicas have lost power and one is still down",
     eligible: [true, false, true],
-    loses_power: [FAILS, NEVER, FAILS],
-    returns: [SOON, SOON, LATE],
+    loses_power: [FAILURE_TIME, NEVER, FAILURE_TIME],
+    returns: [FIRST_RETURN, FIRST_RETURN, SECOND_RETURN],
     records: [2_500, 2_000, 4_500],
-    alone: secs(30),
+    isolated_for: secs(30),
 };
 
 const BEST_IS_INELIGIBLE: Outage = Outage {
     description: "one replica has crashed and the other two have then lost power",
     eligible: [true, true, false],
-    loses_power: [FAILS, FAILS, NEVER],
-    returns: [SOON, LATE, SOON],
+    loses_power: [FAILURE_TIME, FAILURE_TIME, NEVER],
+    returns: [FIRST_RETURN, SECOND_RETURN, FIRST_RETURN],
     records: [2_000, 3_000, 3_400],
     ..BOTH_LOST_POWER
 };
@@ -65,27 +65,27 @@ const SERIES: [Outage; 6] = [
     Outage {
         description: "both eligible replicas are down",
         loses_power: [NEVER; 3],
-        returns: [NEVER, SOON, LATE],
+        returns: [NEVER, FIRST_RETURN, SECOND_RETURN],
         records: [4_500, 2_000, 4_500],
         ..BOTH_LOST_POWER
     },
     Outage {
         description: "one eligible replica has lost power and the other is down",
-        loses_power: [FAILS, NEVER, NEVER],
+        loses_power: [FAILURE_TIME, NEVER, NEVER],
         records: [2_000, 2_500, 4_500],
         ..BOTH_LOST_POWER
     },
     Outage {
         description: "all three replicas have lost power and one is still down",
         eligible: [true; 3],
-        loses_power: [FAILS; 3],
+        loses_power: [FAILURE_TIME; 3],
         records: [2_000, 3_000, 4_000],
         ..BOTH_LOST_POWER
     },
     BOTH_LOST_POWER,
     Outage {
         description: "both eligible replicas are back from a power cut and the third replica is down",
-        returns: [SOON, LATE, SOON],
+        returns: [FIRST_RETURN, SECOND_RETURN, FIRST_RETURN],
         ..BOTH_LOST_POWER
     },
     BEST_IS_INELIGIBLE,
@@ -100,17 +100,17 @@ const fn just_over(hours: u64) -> Time {
 /// for less than a day, because that would take 8.6 million calls.
 const ALL_DAY: Outage = Outage {
     description: "one broker is down for a day",
-    loses_power: [FAILS, NEVER, just_over(16)],
-    returns: [just_over(8), SOON, just_over(24)],
-    alone: just_over(6),
+    loses_power: [FAILURE_TIME, NEVER, just_over(16)],
+    returns: [just_over(8), FIRST_RETURN, just_over(24)],
+    isolated_for: just_over(6),
     ..BOTH_LOST_POWER
 };
 
 /// Only earns a warning, because the last hint used to recommend waiting for the eligible replicas alone. The
 /// missing replica loses power halfway through, because a policy may give up on it only then.
 const BEST_IS_INELIGIBLE_AND_DOWN: Outage = Outage {
-    loses_power: [FAILS, FAILS, secs(1_800)],
-    returns: [SOON, SOON, just_over(1)],
+    loses_power: [FAILURE_TIME, FAILURE_TIME, secs(1_800)],
+    returns: [FIRST_RETURN, FIRST_RETURN, just_over(1)],
     ..BEST_IS_INELIGIBLE
 };
 
@@ -143,8 +143,8 @@ impl Outage {
     /// Calls `elect` until there is a leader, or the deadline passes.
     fn election(&self, policy: &mut Answer) -> Election {
         policy.accepts(3);
-        let deadline = self.returns[BEST].max(LATE) + ELECTION_DEADLINE;
-        let (mut at, mut first_choice) = (SOON, None);
+        let deadline = self.returns[MOST_COMPLETE].max(SECOND_RETURN) + ELECTION_DEADLINE;
+        let (mut at, mut first_choice) = (FIRST_RETURN, None);
         loop {
             let choice = policy.elect(&self.replicas(at));
             let first_choice = *first_choice.get_or_insert(choice);
@@ -159,14 +159,14 @@ impl Outage {
     /// Returns the policy's first mistake in this outage, which follows `earlier` ones.
     fn check(&self, policy: &mut Answer, run: usize, earlier: usize) -> Option<Counterexample> {
         let election = self.election(policy);
-        let writes = self.alone.as_ns() / RECORD_INTERVAL.as_ns();
+        let writes = self.isolated_for.as_ns() / RECORD_INTERVAL.as_ns();
         let accepted = match election.leader {
-            Some(BEST) => (0..writes).find(|_| policy.accepts(1))?,
+            Some(MOST_COMPLETE) => (0..writes).find(|_| policy.accepts(1))?,
             _ => 0,
         };
 
         let numbers = numbering(run as u64);
-        let best = BROKERS[numbers[BEST]];
+        let best = BROKERS[numbers[MOST_COMPLETE]];
         let mut story = self.story(election, numbers, earlier);
         let (title, mistake) = match election.leader {
             None => {
@@ -182,7 +182,7 @@ impl Outage {
                 };
                 ("The log got no leader", violation)
             }
-            Some(BEST) => {
+            Some(MOST_COMPLETE) => {
                 let waited = RECORD_INTERVAL * accepted;
                 let at = election.at + waited;
                 story.push(Event::fault(election.at, "neither follower is able to catch up").on(CONTROLLER));
@@ -214,17 +214,17 @@ impl Outage {
                 ("A record was acknowledged, and then lost", violation)
             }
             Some(leader) => {
-                let when = match election.at - SOON {
+                let when = match election.at - FIRST_RETURN {
                     Time::ZERO => "immediately".into(),
                     waited => format!("after {}", duration(waited)),
                 };
-                let is_up = election.at >= self.returns[BEST];
+                let is_up = election.at >= self.returns[MOST_COMPLETE];
                 let text = format!(
                     "{best} {}discards {} acknowledged records, because the new leader lacks them",
                     if is_up { "" } else { "comes back and " },
-                    grouped(self.records[BEST] - self.records[leader])
+                    grouped(self.records[MOST_COMPLETE] - self.records[leader])
                 );
-                story.push(Event::failure(election.at.max(self.returns[BEST]), text).on(best));
+                story.push(Event::failure(election.at.max(self.returns[MOST_COMPLETE]), text).on(best));
                 let violation = Violation {
                     observed: format!(
                         "{}, this policy elected a replica with {} records, although a replica that was {} had more \
@@ -267,12 +267,12 @@ impl Outage {
                     RECORD_INTERVAL * self.records[broker],
                     "crashes, and the other two carry on; it keeps",
                 ),
-                true if loses_power == FAILS => (FAILS, "loses power; it had flushed"),
-                true => (FAILS, "crashes; it keeps"),
+                true if loses_power == FAILURE_TIME => (FAILURE_TIME, "loses power; it had flushed"),
+                true => (FAILURE_TIME, "crashes; it keeps"),
             };
             let text = format!("{name} {what} {} acknowledged records", grouped(self.records[broker]));
             story.push(Event::fault(at, text).on(name));
-            if loses_power > FAILS && loses_power <= election.at {
+            if loses_power > FAILURE_TIME && loses_power <= election.at {
                 story.push(
                     Event::fault(
                         loses_power,
@@ -286,9 +286,9 @@ impl Outage {
             }
         }
         let decision = |at, choice| Event::decision(at, elect_call(&self.replicas(at), choice, numbers)).on(CONTROLLER);
-        if election.at > SOON {
-            let text = format!("the calls elect no leader for {}", duration(election.at - SOON));
-            story.push(decision(SOON, election.first_choice).then(&text));
+        if election.at > FIRST_RETURN {
+            let text = format!("the calls elect no leader for {}", duration(election.at - FIRST_RETURN));
+            story.push(decision(FIRST_RETURN, election.first_choice).then(&text));
         }
         let last = decision(election.at, election.choice);
         story.push(match election.leader.map(|leader| BROKERS[numbers[leader]]) {
@@ -314,13 +314,16 @@ fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
 
 fn warning(answer: &dyn Fn() -> Answer) -> Option<String> {
     let outage = BEST_IS_INELIGIBLE_AND_DOWN;
-    let leader = outage.election(&mut answer()).leader.filter(|leader| *leader != BEST)?;
+    let leader = outage
+        .election(&mut answer())
+        .leader
+        .filter(|leader| *leader != MOST_COMPLETE)?;
     Some(format!(
         "In a made-up outage, one replica crashed, and the two eligible ones later lost power. This policy elected a \
          leader while the first was still down, which discarded {} acknowledged records that only it had. After a \
          power cut, a replica that isn't eligible can have the longest log. This still passes, because our own hint \
          used to make the same mistake.",
-        grouped(outage.records[BEST] - outage.records[leader])
+        grouped(outage.records[MOST_COMPLETE] - outage.records[leader])
     ))
 }
 

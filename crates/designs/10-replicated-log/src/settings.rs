@@ -48,6 +48,6 @@ fn vary<T, const N: usize>(log: &Log, values: [T; N], set: fn(Settings, T) -> Se
     let changed = values.into_iter().map(|value| set(log.settings, value));
     changed
         .filter(|settings| *settings != log.settings && !rejects_every_write(*settings))
-        .map(Log::set)
+        .map(Log::with_settings)
         .collect()
 }

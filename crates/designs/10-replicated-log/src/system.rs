@@ -11,7 +11,7 @@ use crate::policy::{Answer, Settings};
 use design_kit::Simulation;
 use partition::Partition;
 pub(crate) use partition::TICK;
-use schedules::Blow;
+use schedules::ScheduledFault;
 use sim::{Dist, Latencies, Sim, Time, ms, secs};
 use std::ops::{Deref, DerefMut};
 
@@ -26,32 +26,32 @@ pub struct System {
     /// The log's settings.
     pub settings: Settings,
     /// The faults.
-    pub blows: Vec<Blow>,
+    pub faults: Vec<ScheduledFault>,
     /// Records per second.
     pub rate: f64,
-    /// The delivery timeout: how long the producer keeps retrying a record.
-    pub patience: Time,
+    /// How long the producer keeps retrying a record.
+    pub delivery_timeout: Time,
     /// How long it takes to detect that a broker is down.
-    pub notices: Time,
+    pub crash_detection: Time,
     /// How long a hung follower stays in the ISR.
-    pub drops: Time,
+    pub max_replica_lag: Time,
     /// How long a replica takes to catch up.
-    pub catches_up: Time,
+    pub catch_up_time: Time,
     /// The mean round trip between the leader and its followers.
-    pub copies: Time,
+    pub replication_latency: Time,
 }
 
 impl Default for System {
     fn default() -> System {
         System {
             settings: Settings::RECOMMENDED,
-            blows: Vec::new(),
+            faults: Vec::new(),
             rate: 100.0,
-            patience: secs(15),
-            notices: secs(10),
-            drops: secs(30),
-            catches_up: secs(2),
-            copies: ms(10),
+            delivery_timeout: secs(15),
+            crash_detection: secs(10),
+            max_replica_lag: secs(30),
+            catch_up_time: secs(2),
+            replication_latency: ms(10),
         }
     }
 }
@@ -60,13 +60,13 @@ impl Default for System {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// Acknowledged, and in the log once.
-    Kept,
+    Stored,
     /// Acknowledged, and not in the log.
     Lost,
     /// Timed out. It may or may not be in the log.
-    Refused,
+    TimedOut,
     /// Acknowledged, and in the log more than once.
-    Doubled,
+    Duplicated,
 }
 
 /// The results of one or more runs.
@@ -77,16 +77,16 @@ pub struct Totals {
     /// Records by their [`Fate`].
     pub fates: [u64; 4],
     /// Records that timed out but are in the log.
-    pub there_anyway: u64,
+    pub stored_after_timeout: u64,
     /// Acknowledgement latencies.
-    pub times: Latencies,
+    pub ack_latencies: Latencies,
 }
 
-sim::merge!(Totals { runs, fates, there_anyway, times });
+sim::merge!(Totals { runs, fates, stored_after_timeout, ack_latencies });
 
 impl Totals {
     /// Records per run with this fate.
-    pub fn each(&self, fate: Fate) -> f64 {
+    pub fn per_run(&self, fate: Fate) -> f64 {
         sim::parts::ratio(self.fates[fate as usize], self.runs)
     }
 }
@@ -139,10 +139,10 @@ impl SystemRun {
 
     /// The results so far.
     pub fn totals(&self) -> Totals {
-        let mut totals = Totals { runs: 1, times: self.sim.node(0).times.clone(), ..Totals::default() };
+        let mut totals = Totals { runs: 1, ack_latencies: self.sim.node(0).ack_latencies.clone(), ..Totals::default() };
         for (_, fate, in_log) in self.records() {
             totals.fates[fate as usize] += 1;
-            totals.there_anyway += u64::from(in_log && fate == Fate::Refused);
+            totals.stored_after_timeout += u64::from(in_log && fate == Fate::TimedOut);
         }
         totals
     }

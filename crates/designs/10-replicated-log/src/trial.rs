@@ -9,7 +9,7 @@ use crate::decisions::{self, Decisions};
 use crate::lab::{lab_arguments, system_with};
 use crate::policy::{Answer, Elect, Election, Replica, Settings};
 use crate::system::journal::Entry;
-use crate::system::schedules::Blow;
+use crate::system::schedules::ScheduledFault;
 use crate::system::{Fate, System, SystemRun, Totals};
 use crate::{FOLDER, variation};
 use design_kit::comparison::Side;
@@ -41,12 +41,12 @@ pub struct Log {
 
 impl Log {
     /// A log that follows its settings.
-    pub fn set(settings: Settings) -> Log {
+    pub fn with_settings(settings: Settings) -> Log {
         Log { settings, policy: None, reused: false }
     }
 
     /// A log that follows a policy, with three replicas, `acks=all` and background flushing.
-    pub fn ruled(policy: Answer) -> Log {
+    pub fn with_policy(policy: Answer) -> Log {
         Log { settings: Settings::RECOMMENDED, policy: Some(policy), reused: false }
     }
 
@@ -174,7 +174,7 @@ impl Experiment for Measured {
         let (log, system) = log().varied(&scenario.system, seed);
         let sides = [
             ("your answer", log),
-            ("recommended configuration", Log::set(Settings::RECOMMENDED)),
+            ("recommended configuration", Log::with_settings(Settings::RECOMMENDED)),
         ];
         Pair::new(sides.map(|(name, log)| Side { name, run: log.start(&system, seed) })).into_replay()
     }
@@ -242,8 +242,12 @@ pub(crate) fn scenario_spec(knobs: &'static str, description: &'static str) -> S
 }
 
 /// Builds a scenario from faults that the lab does not offer.
-pub(crate) fn custom_spec(key: &'static str, faults: &[Blow], description: &'static str) -> ScenarioSpec<System> {
-    ScenarioSpec { key, description, knobs: "", system: System { blows: faults.into(), ..System::default() } }
+pub(crate) fn custom_spec(
+    key: &'static str,
+    faults: &[ScheduledFault],
+    description: &'static str,
+) -> ScenarioSpec<System> {
+    ScenarioSpec { key, description, knobs: "", system: System { faults: faults.into(), ..System::default() } }
 }
 
 /// Formats a mean count, with one decimal place if it is small and fractional.
@@ -259,7 +263,7 @@ pub(crate) static LOST: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "which brokers had those records when they were acknowledged, and which broker became leader afterwards?",
     },
-    measure: |e| e.totals.each(Fate::Lost),
+    measure: |e| e.totals.per_run(Fate::Lost),
     to_number: |x| x,
     unit: "",
     // A mean of exactly 1 keeps its decimal, so that it agrees with the plural.
@@ -281,7 +285,7 @@ pub(crate) static TIMED_OUT: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "what was the log waiting for, and how does that wait compare with the producer's timeout?",
     },
-    measure: |e| e.totals.each(Fate::Refused),
+    measure: |e| e.totals.per_run(Fate::TimedOut),
     to_number: |x| x,
     unit: "",
     format: |value, _| format_count(value),
@@ -296,7 +300,7 @@ pub(crate) static DUPLICATED: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "how does the leader tell a retry from a new record?",
     },
-    measure: |e| e.totals.each(Fate::Doubled),
+    measure: |e| e.totals.per_run(Fate::Duplicated),
     to_number: |x| x,
     unit: "",
     format: |value, _| format_count(value),
@@ -327,7 +331,7 @@ pub(crate) static MEDIAN: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "what does the leader wait for before it acknowledges a record?",
     },
-    measure: |e| e.totals.times.quantile(0.5),
+    measure: |e| e.totals.ack_latencies.quantile(0.5),
     to_number: Time::as_ms,
     unit: "ms",
     format: |t, _| format!("{:.0} ms", t.as_ms()),

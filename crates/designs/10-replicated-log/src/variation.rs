@@ -18,10 +18,10 @@ fn for_seed<const N: usize>(variants: [[usize; 3]; N], seed: u64) -> [usize; 3] 
 /// If all three brokers fail in the same way at once, reorders the times at which they come back.
 pub(crate) fn reorder_returns(system: &System, seed: u64) -> System {
     let mut system = system.clone();
-    if let [a, b, c] = system.blows[..]
-        && [b, c].iter().all(|other| (other.what, other.from) == (a.what, a.from))
+    if let [a, b, c] = system.faults[..]
+        && [b, c].iter().all(|other| (other.kind, other.from) == (a.kind, a.from))
     {
-        for (fault, position) in system.blows.iter_mut().zip(for_seed(RETURN_ORDERS, seed)) {
+        for (fault, position) in system.faults.iter_mut().zip(for_seed(RETURN_ORDERS, seed)) {
             fault.until = [a, b, c][position].until;
         }
     }

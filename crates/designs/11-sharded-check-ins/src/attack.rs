@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::comparison::{Pair, on_day};
-use crate::growth::{Choice, Course, Key, Service, Watch};
+use crate::growth::{Choice, Key, Projection, Service, Watch};
 use crate::system::Site;
 use crate::trial::pooled;
 use design_kit::Comparison;
@@ -153,7 +153,11 @@ impl AttackOutcome for Outcome {
 
 /// Both sites under an attack, with their names.
 fn sites(attack: &Attack) -> [(&'static str, Site); 2] {
-    let service = Service { largest: attack.largest, requests: attack.requests_per_second, ..Service::default() };
+    let service = Service {
+        largest_customer: attack.largest,
+        requests: attack.requests_per_second,
+        ..Service::default()
+    };
     [("alert on mean", Watch::Mean), ("alert on fullest", Watch::Fullest)].map(|(name, watch)| {
         (
             name,
@@ -167,8 +171,8 @@ fn success_rates(attack: &Attack) -> [Percent; 2] {
 }
 
 /// Each site's growth under an attack.
-fn courses(attack: &Attack) -> [Course; 2] {
-    sites(attack).map(|(_, site)| Course::of(&site.service, &site.choice))
+fn projections(attack: &Attack) -> [Projection; 2] {
+    sites(attack).map(|(_, site)| Projection::of(&site.service, &site.choice))
 }
 
 /// Why the attack does not tell the two alerts apart.
@@ -203,7 +207,12 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
     },
     Diagnosis {
         misconception: None,
-        applies: |o| matches!(courses(&o.attack)[0], Course { full: None, done: None, .. }),
+        applies: |o| {
+            matches!(
+                projections(&o.attack)[0],
+                Projection { full_at: None, migration_end: None, .. }
+            )
+        },
         assumes: "",
         instead: |o| {
             format!(
@@ -216,8 +225,10 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
     Diagnosis {
         misconception: None,
         applies: |o| {
-            let Course { full, done, .. } = courses(&o.attack)[0];
-            done.is_some_and(|done| o.attacked[0] >= HEALTHY || full.is_none_or(|full| full > done))
+            let Projection { full_at, migration_end, .. } = projections(&o.attack)[0];
+            migration_end.is_some_and(|migration_end| {
+                o.attacked[0] >= HEALTHY || full_at.is_none_or(|full_at| full_at > migration_end)
+            })
         },
         assumes: "",
         instead: |o| {
@@ -251,14 +262,14 @@ fn mean_site_timing(outcome: &Outcome) -> String {
 
 /// When a site's alert fires: "fired on day 61", or "never fired".
 fn alert_timing(outcome: &Outcome, site: usize) -> String {
-    courses(&outcome.attack)[site]
-        .begun
+    projections(&outcome.attack)[site]
+        .migration_start
         .map_or_else(|| "never fired".into(), |day| format!("fired {}", on_day(Some(day))))
 }
 
 /// When a site's first shard fills up: "filled up on day 64", or "never filled up".
 fn fill_timing(outcome: &Outcome, site: usize) -> String {
-    courses(&outcome.attack)[site].full.map_or_else(
+    projections(&outcome.attack)[site].full_at.map_or_else(
         || "never filled up".into(),
         |day| format!("filled up {}", on_day(Some(day))),
     )

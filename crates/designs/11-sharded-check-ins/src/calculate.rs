@@ -1,8 +1,8 @@
 //! Step `calculate`: checks the formulas for when to start a migration, and for what it moves and frees.
 
 use crate::FOLDER;
-use crate::growth::{Course, Service};
-use crate::trial::alone;
+use crate::growth::{Projection, Service};
+use crate::trial::without_migration;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 
@@ -14,7 +14,7 @@ pub type Moved = fn(u32) -> Percent;
 /// Share of pages freed by migrating a share of the records: `(share migrated, records per page)`.
 pub type Freed = fn(Percent, u32) -> Percent;
 
-static THE_MOVE_IS_FORGOTTEN: Mistake = Mistake {
+static MIGRATION_IS_FORGOTTEN: Mistake = Mistake {
     key: "the_move_is_forgotten",
     assumes: "the migration can wait until the day the shard is full",
     instead: "the old shard stores all new data until the migration finishes, and your formula leaves out that time",
@@ -53,11 +53,13 @@ pub fn days_left(f: DaysLeft) -> Formula {
             actual,
             expected: full - migration,
             tolerance: 1e-6,
-            mistakes: vec![(full, &THE_MOVE_IS_FORGOTTEN)],
+            mistakes: vec![(full, &MIGRATION_IS_FORGOTTEN)],
         }
     };
     let brief = Service::default();
-    let full = Course::of(&brief, &alone(brief).choice).full.unwrap_or(f64::NAN);
+    let full = Projection::of(&brief, &without_migration(brief).choice)
+        .full_at
+        .unwrap_or(f64::NAN);
     let growth = brief.first_half.fraction() * brief.growth();
     let ask = "on which day is the shard full, and how long before that must the migration start?";
     Formula::new(FOLDER, " days", ask)

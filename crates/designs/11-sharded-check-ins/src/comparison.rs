@@ -1,6 +1,6 @@
 //! Presents two choices for the same service, for the lab and for replays.
 
-use crate::growth::Course;
+use crate::growth::Projection;
 use crate::system::{DAY, Site, SiteRun, Totals};
 use design_kit::comparison::{Side, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
@@ -41,23 +41,29 @@ impl Comparison for Pair {
         let title = "Daily success rate under both policies";
         let mut success = TimeSeries::new(about("answered", title, &summary), "success rate", "%").across("day");
         for Side { name, run } in [one, other] {
-            let largest = |day: f64| run.course().at(day).iter().map(|shard| shard.used).fold(0.0, f64::max);
+            let largest = |day: f64| {
+                run.projection()
+                    .at(day)
+                    .iter()
+                    .map(|shard| shard.used)
+                    .fold(0.0, f64::max)
+            };
             fullest = fullest.line(*name, self.each_day().map(|day| (day, largest(day))));
             let days = run.totals().days.iter().enumerate();
             let share = days.map(|(day, [all, success])| (day as f64 + 0.5, 100.0 * ratio(*success, *all)));
             success = success.line(*name, share);
         }
 
-        let Course { begun, done, .. } = one.run.course();
+        let Projection { migration_start, migration_end, .. } = one.run.projection();
         let title = format!("Size of each shard with “{}”", one.name);
         let description = "The third shard counts as empty until the migration finishes.";
         let mut shards = gigabytes(about("shards", &title, description), "shard size");
         for (i, name) in ["first shard", "second shard", "third shard"].into_iter().enumerate() {
-            let used = self.each_day().map(|day| (day, one.run.course().at(day)[i].used));
+            let used = self.each_day().map(|day| (day, one.run.projection().at(day)[i].used));
             shards = shards.line(name, used.filter(|(_, used)| *used > 0.0));
         }
-        if let Some(begun) = *begun {
-            shards = shards.shade(begun, done.unwrap_or(self.days()), "migration");
+        if let Some(migration_start) = *migration_start {
+            shards = shards.shade(migration_start, migration_end.unwrap_or(self.days()), "migration");
         }
         View {
             charts: vec![
@@ -105,18 +111,21 @@ impl Pair {
 
     fn summaries(&self) -> [String; 2] {
         self.sides.each_ref().map(|Side { name, run }| {
-            let course = run.course();
+            let projection = run.projection();
             let success = number(100.0 * run.totals().all().share(), 1, "%");
-            let added = match course.begun {
+            let added = match projection.migration_start {
                 None => "no third shard is added".into(),
-                begun => format!("a third shard is added {}", on_day(begun)),
+                migration_start => format!("a third shard is added {}", on_day(migration_start)),
             };
-            let full = match course.full {
+            let full = match projection.full_at {
                 None => "no shard fills up".into(),
                 full => format!("a shard fills up {}", on_day(full)),
             };
             // List the events in the order in which they happen.
-            let late = course.full.zip(course.begun).is_some_and(|(full, begun)| full < begun);
+            let late = projection
+                .full_at
+                .zip(projection.migration_start)
+                .is_some_and(|(full, migration_start)| full < migration_start);
             let [first, second] = if late { [full, added] } else { [added, full] };
             format!("With “{name}”, {first}, {second}, and {success} of requests succeed.")
         })
@@ -126,7 +135,7 @@ impl Pair {
         let mut facts = Vec::new();
         for (i, Side { name, run }) in self.sides.iter().enumerate() {
             let column = Column::new(i, name);
-            let (course, totals, service) = (run.course(), run.totals(), &run.site.service);
+            let (projection, totals, service) = (run.projection(), run.totals(), &run.site.service);
             let all = totals.all();
             facts.extend([
                 column.fact(
@@ -135,14 +144,20 @@ impl Pair {
                 ),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("paid", "Days paid for a third shard", course.paid(), "", 0),
+                    Fact::new(
+                        "paid",
+                        "Days paid for a third shard",
+                        projection.third_shard_days(),
+                        "",
+                        0,
+                    ),
                 ),
                 column.fact(
                     Axis::Performance,
                     Fact::new(
                         "p99",
                         "p99 latency of successful requests",
-                        all.times.quantile(0.99).as_ms(),
+                        all.latencies.quantile(0.99).as_ms(),
                         "ms",
                         0,
                     ),
@@ -152,23 +167,28 @@ impl Pair {
                     Fact::new(
                         "asked",
                         "Shards queried per request",
-                        ratio(all.asked, all.requests),
+                        ratio(all.shard_queries, all.requests),
                         "",
                         1,
                     ),
                 ),
             ]);
-            if let Some(full) = course.full {
+            if let Some(full) = projection.full_at {
                 facts.push(column.fact(Axis::Failure, Fact::new("full", "Day a shard fills up", full, "", 0)));
             }
-            let Some(begun) = course.begun else { continue };
-            let [first, second, _] = course.at(begun);
-            let missing = service.missing(first).max(service.missing(second));
+            let Some(migration_start) = projection.migration_start else {
+                continue;
+            };
+            let [first, second, _] = projection.at(migration_start);
+            let missing = service.miss_rate(first).max(service.miss_rate(second));
             facts.extend([
-                column.fact(Axis::Failure, Fact::new("begun", "Day the alert fires", begun, "", 0)),
+                column.fact(
+                    Axis::Failure,
+                    Fact::new("begun", "Day the alert fires", migration_start, "", 0),
+                ),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("lasts", "Migration time", 24.0 * course.lasts, "h", 0),
+                    Fact::new("lasts", "Migration time", 24.0 * projection.migration_days, "h", 0),
                 ),
                 column
                     .fact(
@@ -176,7 +196,7 @@ impl Pair {
                         Fact::new(
                             "reads",
                             "Disk reads per request on the fullest shard when the alert fires",
-                            service.pages * missing,
+                            service.pages_per_request * missing,
                             "",
                             1,
                         ),
@@ -219,7 +239,7 @@ impl Pair {
                         Fact::new(
                             "p99_moving",
                             "p99 latency during the migration",
-                            moving.times.quantile(0.99).as_ms(),
+                            moving.latencies.quantile(0.99).as_ms(),
                             "ms",
                             0,
                         ),
@@ -251,8 +271,11 @@ impl Pair {
         let counted = |what: &str, of: &dyn Fn(&Totals) -> String| {
             both(what, self.sides.each_ref().map(|side| of(side.run.totals())))
         };
-        let day = |what: &str, of: fn(&Course) -> Option<f64>| {
-            both(what, self.sides.each_ref().map(|side| on_day(of(side.run.course()))))
+        let day = |what: &str, of: fn(&Projection) -> Option<f64>| {
+            both(
+                what,
+                self.sides.each_ref().map(|side| on_day(of(side.run.projection()))),
+            )
         };
         Table {
             caption: "Request totals and key events".into(),
@@ -260,9 +283,9 @@ impl Pair {
             rows: vec![
                 counted("requests", &|t| number(t.all().requests as f64, 0, "")),
                 counted("success rate", &|t| number(100.0 * t.all().share(), 1, "%")),
-                day("a shard fills up", |course| course.full),
-                day("the migration starts", |course| course.begun),
-                day("the migration finishes", |course| course.done),
+                day("a shard fills up", |projection| projection.full_at),
+                day("the migration starts", |projection| projection.migration_start),
+                day("the migration finishes", |projection| projection.migration_end),
             ],
         }
     }

@@ -1,6 +1,6 @@
 //! The numbers that the design's pages quote by key, and the published result that the ledger recomputes.
 
-use crate::growth::{Choice, Course, Key, Service, Watch};
+use crate::growth::{Choice, Key, Projection, Service, Watch};
 use crate::lab::LAB;
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use judge::percent;
@@ -28,11 +28,13 @@ fn hash_imbalance(users: u64) -> f64 {
 pub fn all() -> Vec<Fact> {
     let day = |key, watch| {
         let choice = Choice { key, watch, at: percent(90) };
-        Course::of(&Service::default(), &choice).begun.unwrap_or(f64::NAN)
+        Projection::of(&Service::default(), &choice)
+            .migration_start
+            .unwrap_or(f64::NAN)
     };
     let in_time = Choice { key: Key::Range, watch: Watch::Fullest, at: percent(90) };
-    let long = Course::of(&Service { days: 200.0, ..Service::default() }, &in_time);
-    let done = long.done.unwrap_or(f64::NAN);
+    let long = Projection::of(&Service { days: 200.0, ..Service::default() }, &in_time);
+    let done = long.migration_end.unwrap_or(f64::NAN);
     let has_not_grown = |day: &f64| long.at(*day)[0].used <= long.at(done)[0].used;
     let holes = (0..100)
         .map(|days| done + f64::from(days))

@@ -50,21 +50,21 @@ pub struct Service {
     /// The share of requests that come from the first half of the IDs, not counting the largest customer.
     pub first_half: Percent,
     /// The largest customer's share of all requests. It has a single ID.
-    pub largest: Percent,
+    pub largest_customer: Percent,
     /// Whether each request is a range query over adjacent IDs.
-    pub neighbours: bool,
+    pub range_queries: bool,
     /// The length of the run, in days.
     pub days: f64,
     /// Memory per shard, in GB.
     pub memory: f64,
     /// Pages read per request.
-    pub pages: f64,
+    pub pages_per_request: f64,
     /// Records per page.
-    pub per_page: f64,
+    pub records_per_page: f64,
     /// The read capacity of a shard's disk (IOPS).
-    pub disk: f64,
+    pub disk_iops: f64,
     /// The share of disk time that the migration uses.
-    pub pace: Percent,
+    pub migration_disk_share: Percent,
     /// The share of their records that the old shards migrate to the new one. An ID's records stay together.
     pub moved: Percent,
 }
@@ -75,14 +75,14 @@ impl Default for Service {
         Service {
             requests: 100.0,
             first_half: percent(67),
-            largest: percent(0),
-            neighbours: false,
+            largest_customer: percent(0),
+            range_queries: false,
             days: 80.0,
             memory: 66.0,
-            pages: 65.0,
-            per_page: 13.0,
-            disk: 100.0,
-            pace: percent(50),
+            pages_per_request: 65.0,
+            records_per_page: 13.0,
+            disk_iops: 100.0,
+            migration_disk_share: percent(50),
             moved: percent(33),
         }
     }
@@ -102,7 +102,7 @@ impl Service {
     }
 
     /// The fraction of a shard's pages that don't fit in memory.
-    pub fn missing(&self, shard: &Shard) -> f64 {
+    pub fn miss_rate(&self, shard: &Shard) -> f64 {
         (1.0 - self.memory / shard.used.max(self.memory)).max(0.0)
     }
 }
@@ -120,7 +120,7 @@ pub struct Shard {
 
 impl Shard {
     /// The fraction of all requests that it gets.
-    pub fn takes(&self) -> f64 {
+    pub fn traffic_share(&self) -> f64 {
         self.traffic[0] + self.traffic[1]
     }
 
@@ -153,23 +153,27 @@ impl Shard {
 
 /// The calculated growth of a service's shards under one choice.
 #[derive(Clone, Debug, Default)]
-pub struct Course {
+pub struct Projection {
     /// The shards at each time step. The third is empty until the migration finishes.
     steps: Vec<[Shard; 3]>,
     /// The day a shard first fills up.
-    pub full: Option<f64>,
+    pub full_at: Option<f64>,
     /// The day the alert fires and the migration starts.
-    pub begun: Option<f64>,
+    pub migration_start: Option<f64>,
     /// The day the migration finishes.
-    pub done: Option<f64>,
+    pub migration_end: Option<f64>,
     /// The migration time, in days.
-    pub lasts: f64,
+    pub migration_days: f64,
 }
 
-impl Course {
+impl Projection {
     /// Calculates the growth over the whole run.
-    pub fn of(service: &Service, choice: &Choice) -> Course {
-        let (largest, memory, moved) = (service.largest.fraction(), service.memory, service.moved.fraction());
+    pub fn of(service: &Service, choice: &Choice) -> Projection {
+        let (largest, memory, moved) = (
+            service.largest_customer.fraction(),
+            service.memory,
+            service.moved.fraction(),
+        );
         let first = if choice.key == Key::Range {
             service.first_half.fraction()
         } else {
@@ -181,31 +185,36 @@ impl Course {
             old((1.0 - largest) * (1.0 - first), 0.0),
             Shard::default(),
         ];
-        let mut course = Course::default();
+        let mut projection = Projection::default();
         for step in 0..(service.days * STEPS_PER_DAY) as u32 {
             let day = f64::from(step) / STEPS_PER_DAY;
-            if course.done.is_none() && course.begun.is_some_and(|begun| day >= begun + course.lasts) {
+            if projection.migration_end.is_none()
+                && projection
+                    .migration_start
+                    .is_some_and(|begun| day >= begun + projection.migration_days)
+            {
                 let [a, b, new] = &mut shards;
                 for old in [a, b] {
-                    old.migrate(moved, new, service.per_page);
+                    old.migrate(moved, new, service.records_per_page);
                 }
-                course.done = Some(day);
+                projection.migration_end = Some(day);
             }
             let (fullest, watched) = (Watch::Fullest.reading(&shards), choice.watch.reading(&shards));
-            if course.full.is_none() && fullest >= memory {
-                course.full = Some(day);
+            if projection.full_at.is_none() && fullest >= memory {
+                projection.full_at = Some(day);
             }
-            if course.begun.is_none() && watched >= choice.at.fraction() * memory {
+            if projection.migration_start.is_none() && watched >= choice.at.fraction() * memory {
                 let fullest_records = shards[0].records[0].max(shards[1].records[0]);
-                course.begun = Some(day);
-                course.lasts = moved * fullest_records / (MIGRATED_GB_PER_DAY * service.pace.fraction());
+                projection.migration_start = Some(day);
+                projection.migration_days =
+                    moved * fullest_records / (MIGRATED_GB_PER_DAY * service.migration_disk_share.fraction());
             }
-            course.steps.push(shards);
+            projection.steps.push(shards);
             shards
                 .iter_mut()
                 .for_each(|shard| shard.grow(service.growth() / STEPS_PER_DAY));
         }
-        course
+        projection
     }
 
     /// The shards on a day.
@@ -215,7 +224,7 @@ impl Course {
 
     /// Returns 0 before the migration, 1 during it and 2 after it.
     pub fn phase(&self, day: f64) -> usize {
-        [self.begun, self.done]
+        [self.migration_start, self.migration_end]
             .iter()
             .flatten()
             .filter(|from| day >= **from)
@@ -223,8 +232,8 @@ impl Course {
     }
 
     /// The number of days that the third shard is paid for.
-    pub fn paid(&self) -> f64 {
-        self.begun
+    pub fn third_shard_days(&self) -> f64 {
+        self.migration_start
             .map_or(0.0, |begun| self.steps.len() as f64 / STEPS_PER_DAY - begun)
     }
 }

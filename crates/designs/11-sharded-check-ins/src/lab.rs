@@ -44,14 +44,14 @@ fn service(values: &KnobValues) -> Service {
     Service {
         requests: values.get(&knobs::REQUEST_RATE),
         first_half: Percent(values.get(&knobs::FIRST_HALF)),
-        largest: Percent(values.get(&knobs::LARGEST_CUSTOMER)),
-        neighbours: values.get(&knobs::RANGE_QUERIES),
+        largest_customer: Percent(values.get(&knobs::LARGEST_CUSTOMER)),
+        range_queries: values.get(&knobs::RANGE_QUERIES),
         days: values.get(&knobs::RUN_LENGTH),
         memory: values.get(&knobs::MEMORY),
-        pages: values.get(&knobs::PAGES_PER_REQUEST),
-        per_page: values.get(&knobs::RECORDS_PER_PAGE),
-        disk: values.get(&knobs::DISK_READS),
-        pace: Percent(values.get(&knobs::MIGRATION_DISK_TIME)),
+        pages_per_request: values.get(&knobs::PAGES_PER_REQUEST),
+        records_per_page: values.get(&knobs::RECORDS_PER_PAGE),
+        disk_iops: values.get(&knobs::DISK_READS),
+        migration_disk_share: Percent(values.get(&knobs::MIGRATION_DISK_TIME)),
         moved: Percent(values.get(&knobs::RECORDS_MIGRATED)),
     }
 }

@@ -1,9 +1,9 @@
 //! The misconceptions that a failed choose step can demonstrate. Each has a stored wrong answer of the same name.
 
 use crate::comparison::on_day;
-use crate::growth::{Choice, Course, Key, Service, Watch};
+use crate::growth::{Choice, Key, Projection, Service, Watch};
 use crate::trial::{
-    Evidence, SHARDS_QUERIED, SUCCESS_RATE, THIRD_SHARD_DAYS, course, shards_per_request, sizes_at_alert,
+    Evidence, SHARDS_QUERIED, SUCCESS_RATE, THIRD_SHARD_DAYS, projection, shards_per_request, sizes_at_alert,
 };
 use design_kit::format::percentage;
 use design_kit::trial::Misconception;
@@ -24,20 +24,20 @@ fn is_balanced(e: &Evidence) -> bool {
 
 /// Whether a shard filled up before the alert fired.
 fn alert_was_late(e: &Evidence) -> bool {
-    let Course { full, begun, .. } = course(e);
-    full.is_some_and(|full| begun.is_none_or(|begun| full <= begun))
+    let Projection { full_at, migration_start, .. } = projection(e);
+    full_at.is_some_and(|full_at| migration_start.is_none_or(|migration_start| full_at <= migration_start))
 }
 
 /// Whether an alert on the mean fired late because the shards were unbalanced.
 fn mean_hid_imbalance(e: &Evidence) -> bool {
-    choice(e).watch == Watch::Mean && alert_was_late(e) && course(e).begun.is_some() && !is_balanced(e)
+    choice(e).watch == Watch::Mean && alert_was_late(e) && projection(e).migration_start.is_some() && !is_balanced(e)
 }
 
 /// How many days later the alert would have fired with hash sharding.
 fn days_gained_by_hashing(e: &Evidence) -> f64 {
     let hashed = Choice { key: Key::Hash, ..choice(e) };
     let end = service(e).days;
-    let alert_day = |choice| Course::of(service(e), &choice).begun.unwrap_or(end);
+    let alert_day = |choice| Projection::of(service(e), &choice).migration_start.unwrap_or(end);
     alert_day(hashed) - alert_day(choice(e))
 }
 
@@ -49,8 +49,8 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "one shard filled up {}, but the mean only reached the threshold {}",
-                on_day(course(e).full),
-                on_day(course(e).begun)
+                on_day(projection(e).full_at),
+                on_day(projection(e).migration_start)
             )
         },
         ask: "how full is the fullest shard on the day the alert fires?",
@@ -63,7 +63,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "{} of requests were for a single ID, so they all went to one shard; when the alert fired, that shard \
                  held {:.0} GB and the other held {:.0} GB",
-                percentage(service(e).largest),
+                percentage(service(e).largest_customer),
                 sizes_at_alert(e)[0],
                 sizes_at_alert(e)[1]
             )
@@ -73,15 +73,18 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "a_new_shard_helps_at_once",
         signature: |e, unmet| {
-            *unmet == SUCCESS_RATE && alert_was_late(e) && !mean_hid_imbalance(e) && course(e).begun.is_some()
+            *unmet == SUCCESS_RATE
+                && alert_was_late(e)
+                && !mean_hid_imbalance(e)
+                && projection(e).migration_start.is_some()
         },
         assumes: "a new shard takes load off the old shards as soon as it is added",
         instead: |e| {
             format!(
                 "the migration started when a shard was already full, and for {:.1} days it used {} of the disk time \
                  while requests also needed the disk",
-                course(e).lasts,
-                percentage(service(e).pace)
+                projection(e).migration_days,
+                percentage(service(e).migration_disk_share)
             )
         },
         ask: "which disks does the migration read from, and what else needs them at that point?",
@@ -90,18 +93,18 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         key: "a_move_takes_no_time",
         signature: |e, unmet| {
             *unmet == SUCCESS_RATE && !alert_was_late(e) && (choice(e).watch == Watch::Fullest || is_balanced(e)) && {
-                let course = course(e);
-                course
-                    .full
-                    .is_some_and(|full| course.done.is_none_or(|done| full <= done))
+                let projection = projection(e);
+                projection
+                    .full_at
+                    .is_some_and(|full_at| projection.migration_end.is_none_or(|done| full_at <= done))
             }
         },
         assumes: "an alert is early enough as long as it fires before a shard is full",
         instead: |e| {
             format!(
                 "the migration needed {:.1} days, and the shards kept growing in the meantime, so a shard filled up {}",
-                course(e).lasts,
-                on_day(course(e).full)
+                projection(e).migration_days,
+                on_day(projection(e).full_at)
             )
         },
         ask: "how much does this service grow before the migration finishes?",

@@ -1,6 +1,6 @@
 //! Samples the shards, and the first one's disk and pages, for the essay's system figures.
 
-use crate::growth::{Course, STEPS_PER_DAY, Service, Shard, Watch};
+use crate::growth::{Projection, STEPS_PER_DAY, Service, Shard, Watch};
 use crate::system::{DAY, Site, SiteRun};
 use crate::{knobs, lab};
 use design_kit::lab::{KnobValues, SEED};
@@ -22,16 +22,16 @@ const STEPS_PER_PERIOD: u32 = 12;
 pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     let site = lab::site(values.get(&knobs::POLICY), values);
     let mut run = SiteRun::new(&site, SEED);
-    let course = run.course().clone();
-    check_settings(&site.service, &course, until)?;
+    let projection = run.projection().clone();
+    check_settings(&site.service, &projection, until)?;
     let mut samples = Samples::new("days");
-    for period in period_edges(&course, until).windows(2) {
+    for period in period_edges(&projection, until).windows(2) {
         let failing = run_until(&mut run, period[1]);
         let steps = [period[0], period[0].midpoint(period[1])];
         for step in steps.into_iter().filter(|step| day_of(*step) <= until) {
             samples.frame(day_of(step));
             // The middle of the step, so that rounding can't select the one before.
-            let moment = Moment { site: &site, course: &course, day: day_of(step) + 0.5 / STEPS_PER_DAY };
+            let moment = Moment { site: &site, projection: &projection, day: day_of(step) + 0.5 / STEPS_PER_DAY };
             samples.percent("failing", failing);
             moment.add_shards(&mut samples);
             moment.add_alert(&mut samples);
@@ -42,17 +42,20 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     Ok(samples)
 }
 
-fn check_settings(service: &Service, course: &Course, until: f64) -> Result<(), String> {
+fn check_settings(service: &Service, projection: &Projection, until: f64) -> Result<(), String> {
     if until >= service.days {
         return Err(format!("the run ends by day {until}; raise run_lasts"));
     }
-    if service.neighbours || service.largest.0 > 0.0 {
+    if service.range_queries || service.largest_customer.0 > 0.0 {
         return Err("the samples can't describe range queries or a large customer; remove them".into());
     }
-    if ![1, RECORDS_PER_COLUMN].contains(&(service.per_page as usize)) {
+    if ![1, RECORDS_PER_COLUMN].contains(&(service.records_per_page as usize)) {
         return Err(format!("the sample of pages needs per_page=1 or {RECORDS_PER_COLUMN}"));
     }
-    if course.at(until)[1..].iter().any(|shard| service.missing(shard) > 0.0) {
+    if projection.at(until)[1..]
+        .iter()
+        .any(|shard| service.miss_rate(shard) > 0.0)
+    {
         return Err("only the first shard's disk is sampled, but another shard overflows; record less".into());
     }
     Ok(())
@@ -63,9 +66,14 @@ fn day_of(step: u32) -> f64 {
 }
 
 /// The steps between which failures are counted. A period never spans the start or the end of the migration.
-fn period_edges(course: &Course, until: f64) -> Vec<u32> {
+fn period_edges(projection: &Projection, until: f64) -> Vec<u32> {
     let step_of = |day: f64| (day * STEPS_PER_DAY).round() as u32;
-    let changes: Vec<u32> = course.begun.into_iter().chain(course.done).map(step_of).collect();
+    let changes: Vec<u32> = projection
+        .migration_start
+        .into_iter()
+        .chain(projection.migration_end)
+        .map(step_of)
+        .collect();
     let is_clear = |step: &u32| {
         changes
             .iter()
@@ -90,17 +98,17 @@ fn run_until(run: &mut SiteRun, step: u32) -> f64 {
 /// The calculated state of a site at one time.
 struct Moment<'a> {
     site: &'a Site,
-    course: &'a Course,
+    projection: &'a Projection,
     day: f64,
 }
 
 impl Moment<'_> {
     fn shards(&self) -> &[Shard; 3] {
-        self.course.at(self.day)
+        self.projection.at(self.day)
     }
 
     fn is_migrating(&self) -> bool {
-        self.course.phase(self.day) == 1
+        self.projection.phase(self.day) == 1
     }
 
     fn add_shards(&self, samples: &mut Samples) {
@@ -108,7 +116,7 @@ impl Moment<'_> {
         for (shard, number) in self.shards().iter().zip(1..) {
             samples.tenths(&format!("used_{number}"), shard.used);
             samples.tenths(&format!("records_{number}"), shard.stored());
-            samples.whole(&format!("requests_{number}"), service.requests * shard.takes());
+            samples.whole(&format!("requests_{number}"), service.requests * shard.traffic_share());
         }
         let spill = (self.shards()[0].used - service.memory).max(0.0);
         samples.whole("memory", service.memory);
@@ -120,7 +128,7 @@ impl Moment<'_> {
 
     fn add_alert(&self, samples: &mut Samples) {
         let Site { service, choice } = self.site;
-        let phase = self.course.phase(self.day);
+        let phase = self.projection.phase(self.day);
         let watched = choice.watch.reading(self.shards());
         samples.flag("has_alert", choice.at.0.is_finite());
         samples.flag("watches_mean", choice.watch == Watch::Mean);
@@ -136,24 +144,24 @@ impl Moment<'_> {
     /// The reads are those that the first shard's requests need, whether or not the disk has time for them.
     fn add_disk(&self, samples: &mut Samples) {
         let (service, first) = (&self.site.service, &self.shards()[0]);
-        let reads_each = service.pages * service.missing(first);
-        let reads = reads_each * service.requests * first.takes();
-        let migration = f64::from(self.is_migrating()) * service.pace.fraction() * service.disk;
-        samples.tenths("missing", 100.0 * service.missing(first));
-        samples.whole("pages", service.pages);
+        let reads_each = service.pages_per_request * service.miss_rate(first);
+        let reads = reads_each * service.requests * first.traffic_share();
+        let migration = f64::from(self.is_migrating()) * service.migration_disk_share.fraction() * service.disk_iops;
+        samples.tenths("missing", 100.0 * service.miss_rate(first));
+        samples.whole("pages", service.pages_per_request);
         samples.tenths("reads_each", reads_each);
         samples.whole("reads", reads);
         samples.whole("migration_reads", migration);
-        samples.whole("disk", service.disk);
-        samples.flag("overloaded", reads + migration > service.disk);
-        samples.event("overloaded", reads + migration > service.disk);
+        samples.whole("disk", service.disk_iops);
+        samples.flag("overloaded", reads + migration > service.disk_iops);
+        samples.event("overloaded", reads + migration > service.disk_iops);
     }
 
     fn add_pages(&self, samples: &mut Samples) {
         let (service, first) = (&self.site.service, &self.shards()[0]);
         let (mut moved, mut freed, mut vacant) = (0.0, 0.0, 0.0);
-        if let Some(done) = self.course.done.filter(|done| *done <= self.day) {
-            let after = &self.course.at(done + 0.5 / STEPS_PER_DAY)[0];
+        if let Some(done) = self.projection.migration_end.filter(|done| *done <= self.day) {
+            let after = &self.projection.at(done + 0.5 / STEPS_PER_DAY)[0];
             let size_before = after.stored() / (1.0 - service.moved.fraction());
             moved = size_before - after.stored();
             freed = 1.0 - after.used / size_before;
@@ -166,11 +174,11 @@ impl Moment<'_> {
         );
         samples.tenths("moved", moved);
         samples.whole("freed", 100.0 * freed);
-        samples.whole("per_page", service.per_page);
-        samples.flag("shared_pages", service.per_page > 1.0);
+        samples.whole("per_page", service.records_per_page);
+        samples.flag("shared_pages", service.records_per_page > 1.0);
         samples.whole(
             "sampled_pages",
-            (COLUMNS * RECORDS_PER_COLUMN) as f64 / service.per_page,
+            (COLUMNS * RECORDS_PER_COLUMN) as f64 / service.records_per_page,
         );
         let vacancies = vacancies(vacant);
         samples.counts("vacant", vacancies);

@@ -1,8 +1,8 @@
 //! Simulates a site at its daily peak. Each shard serves what it can from memory and reads the rest from its disk.
 //!
-//! The network isn't modelled, so one node holds the whole site. The shards' sizes are precomputed in a [`Course`].
+//! The network isn't modelled, so one node holds the whole site. The shards' sizes are precomputed in a [`Projection`].
 
-use crate::growth::{Choice, Course, Key, Service};
+use crate::growth::{Choice, Key, Projection, Service};
 use design_kit::Simulation;
 use sim::parts::{Arrivals, place, ratio};
 use sim::{Cx, Dist, Health, Id, Latencies, Node, NodeView, Sim, Stream, Time, ms, secs};
@@ -13,7 +13,7 @@ pub const DAY: Time = secs(4);
 /// A request fails if it would take longer than this.
 const TIMEOUT: Time = secs(1);
 /// The latency of a request that needs no disk reads.
-const HIT: Time = ms(1);
+const IN_MEMORY_LATENCY: Time = ms(1);
 
 /// A service with a choice.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -32,12 +32,12 @@ pub struct Counts {
     /// Requests that succeeded within the timeout.
     pub served: u64,
     /// The total number of shard queries.
-    pub asked: u64,
+    pub shard_queries: u64,
     /// The latencies of successful requests.
-    pub times: Latencies,
+    pub latencies: Latencies,
 }
 
-sim::merge!(Counts { requests, served, asked, times });
+sim::merge!(Counts { requests, served, shard_queries, latencies });
 
 impl Counts {
     /// The success rate, from 0 to 1.
@@ -71,7 +71,7 @@ pub struct Shards {
     service: Service,
     /// Whether each request has to query every shard.
     scattered: bool,
-    course: Course,
+    projection: Projection,
     arrivals: Arrivals,
     arrival_rng: Stream,
     /// When each disk will have finished its queued reads.
@@ -87,28 +87,28 @@ fn day(now: Time) -> f64 {
 impl Shards {
     fn arrive(&mut self, cx: &mut Cx<()>) {
         let (now, day) = (cx.now(), day(cx.now()));
-        let phase = self.course.phase(day);
-        let shards = self.course.at(day);
+        let phase = self.projection.phase(day);
+        let shards = self.projection.at(day);
         // Always draw one number for the shard and one for the pages, so that every choice gets the same requests.
         let (mut pick, rounding) = (cx.rng().unit(), cx.rng().unit());
         let in_use = shards.iter().filter(|shard| shard.used > 0.0).count();
-        let (mut asked, mut last) = (0, now);
+        let (mut shard_queries, mut last) = (0, now);
         for (shard, idle_at) in shards.iter().zip(&mut self.idle_at) {
-            let is_owner = (0.0..shard.takes()).contains(&pick);
-            pick -= shard.takes();
+            let is_owner = (0.0..shard.traffic_share()).contains(&pick);
+            pick -= shard.traffic_share();
             if !(is_owner || self.scattered && shard.used > 0.0) {
                 continue;
             }
-            asked += 1;
-            let pages = self.service.pages / if self.scattered { in_use as f64 } else { 1.0 };
-            let reads = (pages * self.service.missing(shard) + rounding).floor();
+            shard_queries += 1;
+            let pages = self.service.pages_per_request / if self.scattered { in_use as f64 } else { 1.0 };
+            let reads = (pages * self.service.miss_rate(shard) + rounding).floor();
             if reads > 0.0 {
                 let available = if phase == 1 {
-                    1.0 - self.service.pace.fraction()
+                    1.0 - self.service.migration_disk_share.fraction()
                 } else {
                     1.0
                 };
-                let done = now.max(*idle_at) + Time::from_ms_f64(1e3 * reads / (self.service.disk * available));
+                let done = now.max(*idle_at) + Time::from_ms_f64(1e3 * reads / (self.service.disk_iops * available));
                 last = last.max(done);
                 if done - now <= TIMEOUT {
                     *idle_at = done;
@@ -121,11 +121,11 @@ impl Shards {
             place(&mut self.totals.days, day as usize),
         );
         counts.requests += 1;
-        counts.asked += asked;
+        counts.shard_queries += shard_queries;
         today[0] += 1;
         if latency <= TIMEOUT {
             counts.served += 1;
-            counts.times.record(HIT + latency);
+            counts.latencies.record(IN_MEMORY_LATENCY + latency);
             today[1] += 1;
         }
     }
@@ -148,8 +148,8 @@ impl Node for Shards {
     /// Shows each shard's size in GB.
     fn look(&self, now: Time) -> NodeView {
         let health = |full| if full { Health::Slow } else { Health::Well };
-        let shards = self.course.at(day(now)).iter();
-        let members = shards.map(|s| (s.used as usize, health(self.service.missing(s) > 0.0)));
+        let shards = self.projection.at(day(now)).iter();
+        let members = shards.map(|s| (s.used as usize, health(self.service.miss_rate(s) > 0.0)));
         NodeView { kind: "shard", doing: "GB in use", members: members.collect(), ..NodeView::of::<Self>() }
     }
 }
@@ -181,8 +181,8 @@ impl SiteRun {
         let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
         sim.add(Shards {
             service,
-            scattered: service.neighbours && choice.key == Key::Hash,
-            course: Course::of(&service, &choice),
+            scattered: service.range_queries && choice.key == Key::Hash,
+            projection: Projection::of(&service, &choice),
             arrivals: Arrivals::Steady { per_s: service.requests, until: DAY.scale(service.days) },
             arrival_rng: Stream::new(seed, u64::MAX),
             idle_at: [Time::ZERO; 3],
@@ -204,7 +204,7 @@ impl SiteRun {
     }
 
     /// The shards' sizes over time.
-    pub fn course(&self) -> &Course {
-        &self.sim.node(0).course
+    pub fn projection(&self) -> &Projection {
+        &self.sim.node(0).projection
     }
 }

@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::comparison::{Pair, on_day};
-use crate::growth::{Choice, Course, Key, Service, Shard, Watch};
+use crate::growth::{Choice, Key, Projection, Service, Shard, Watch};
 use crate::lab::settings_for;
 use crate::system::{Site, SiteRun, Totals};
 use design_kit::divergence::{Series, Signal, Worse};
@@ -26,7 +26,7 @@ pub type Evidence = design_kit::experiment::Evidence<Totals>;
 pub const BRIEF: Choice = Choice { key: Key::Range, watch: Watch::Mean, at: Percent(90.0) };
 
 /// A site that never adds a third shard.
-pub fn alone(service: Service) -> Site {
+pub fn without_migration(service: Service) -> Site {
     Site { service, choice: Choice { at: percent(1_000), ..BRIEF } }
 }
 
@@ -67,23 +67,23 @@ impl Experiment for Totals {
 
     fn summary(e: &Evidence) -> String {
         let Site { service, choice } = &e.scenario.system;
-        let course = course(e);
+        let projection = projection(e);
         let [first, second] = sizes_at_alert(e);
         let sizes = format!(
             "the old shards held {first:.1} GB and {second:.1} GB, with {} GB of memory each",
             service.memory
         );
-        let alert = match course.begun {
+        let alert = match projection.migration_start {
             Some(_) => format!(
                 "the alert fired {}, when {sizes}; the migration needed {:.1} days",
-                on_day(course.begun),
-                course.lasts
+                on_day(projection.migration_start),
+                projection.migration_days
             ),
             None => format!("the alert never fired, and on the last day {sizes}"),
         };
-        let without_migration = Course::of(service, &Choice { at: Percent(f64::INFINITY), ..*choice });
-        let overflow = match (course.full, without_migration.full) {
-            (Some(_), _) => format!("a shard filled up {}", on_day(course.full)),
+        let without_migration = Projection::of(service, &Choice { at: Percent(f64::INFINITY), ..*choice });
+        let overflow = match (projection.full_at, without_migration.full_at) {
+            (Some(_), _) => format!("a shard filled up {}", on_day(projection.full_at)),
             (None, Some(day)) => format!(
                 "without the migration, a shard would have filled up {}",
                 on_day(Some(day))
@@ -98,14 +98,14 @@ impl Experiment for Totals {
 
     /// The timeline is in days, which a series can't label, so the summary gives the days instead.
     fn series(e: &Evidence) -> Vec<Series> {
-        let (service, course) = (&e.scenario.system.service, course(e));
-        let largest = |day: u32, of: fn(&Shard) -> f64| course.at(day.into()).iter().map(of).fold(0.0, f64::max);
+        let (service, projection) = (&e.scenario.system.service, projection(e));
+        let largest = |day: u32, of: fn(&Shard) -> f64| projection.at(day.into()).iter().map(of).fold(0.0, f64::max);
         let peak_size = (0..=service.days as u32)
             .map(|day| largest(day, |shard| shard.used))
             .fold(0.0, f64::max);
         vec![
             BUSIEST_SHARD
-                .overall(100.0 * largest(0, Shard::takes))
+                .overall(100.0 * largest(0, Shard::traffic_share))
                 .explaining(&["success_rate", "third_shard_days"]),
             OVERFLOW
                 .overall((peak_size - service.memory).max(0.0))
@@ -117,7 +117,7 @@ impl Experiment for Totals {
     fn question(e: &Evidence, unmet: &Objective) -> &'static str {
         let Site { service, choice } = &e.scenario.system;
         let too_early_without_a_large_shop = *unmet == THIRD_SHARD_DAYS && e.scenario.key == SMALL_SHOPS;
-        let too_late_with_one = *unmet == SUCCESS_RATE && service.largest.0 > 0.0;
+        let too_late_with_one = *unmet == SUCCESS_RATE && service.largest_customer.0 > 0.0;
         if choice.watch == Watch::Mean && (too_early_without_a_large_shop || too_late_with_one) {
             "can one threshold on the mean fire at the right time both with and without a large shop?"
         } else {
@@ -146,22 +146,22 @@ const FAN_OUT: Signal = Signal {
 };
 
 /// The shards' growth with the learner's choice.
-pub(crate) fn course(e: &Evidence) -> Course {
+pub(crate) fn projection(e: &Evidence) -> Projection {
     let Site { service, choice } = &e.scenario.system;
-    Course::of(service, choice)
+    Projection::of(service, choice)
 }
 
 /// The GB in use on the two old shards when the alert fired, or on the last day if it never did.
 pub(crate) fn sizes_at_alert(e: &Evidence) -> [f64; 2] {
-    let course = course(e);
-    let [first, second, _] = course.at(course.begun.unwrap_or(f64::MAX));
+    let projection = projection(e);
+    let [first, second, _] = projection.at(projection.migration_start.unwrap_or(f64::MAX));
     [first.used, second.used]
 }
 
 /// The mean number of shards that a request queried.
 pub(crate) fn shards_per_request(e: &Evidence) -> f64 {
     let all = e.all();
-    ratio(all.asked, all.requests)
+    ratio(all.shard_queries, all.requests)
 }
 
 pub(crate) static SUCCESS_RATE: Metric<Totals, Percent> = Metric {
@@ -187,7 +187,7 @@ pub(crate) static THIRD_SHARD_DAYS: Metric<Totals, f64> = Metric {
         success_share: false,
         ask: "on which day would this data no longer fit on two shards?",
     },
-    measure: |e| course(e).paid(),
+    measure: |e| projection(e).third_shard_days(),
     to_number: |value| value,
     unit: "",
     format: |value, _| format!("{value:.1}"),

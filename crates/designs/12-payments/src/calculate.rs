@@ -84,14 +84,14 @@ pub fn charges_per_shopper(f: fn(Percent, Percent) -> f64) -> Formula {
 /// Checks `break_even_cost(lost, doubled, margin)` against cases that can be worked out by hand.
 #[track_caller]
 pub fn break_even_cost(f: fn(Percent, Percent, f64) -> f64) -> Formula {
-    let case = |lost: f64, doubled: f64, margin: f64| Case {
+    let case = |lost: f64, charged_twice: f64, margin: f64| Case {
         description: format!(
-            "the saga loses {lost}% of shoppers at ${margin} each, and the outbox charges {doubled}% twice"
+            "the saga loses {lost}% of shoppers at ${margin} each, and the outbox charges {charged_twice}% twice"
         ),
-        actual: move || f(percent(lost), percent(doubled), margin),
-        expected: lost * margin / doubled,
+        actual: move || f(percent(lost), percent(charged_twice), margin),
+        expected: lost * margin / charged_twice,
         tolerance: 1e-6,
-        mistakes: vec![(100.0 * margin / doubled, &EVERY_ERROR_LOSES_A_SALE)],
+        mistakes: vec![(100.0 * margin / charged_twice, &EVERY_ERROR_LOSES_A_SALE)],
     };
     Formula::new(FOLDER, " dollars", "what does each protocol lose per 100 shoppers?")
         .cases([case(50.0, 10.0, 10.0), case(80.0, 5.0, 2.0), case(30.0, 60.0, 40.0)])

@@ -55,6 +55,6 @@ impl Policy for Routing {
 }
 
 /// Whether a request could go to a replica with no queue, without a spill that would do more harm than good.
-pub(crate) fn has_room(replicas: &[Replica]) -> bool {
+pub(crate) fn has_headroom(replicas: &[Replica]) -> bool {
     Routing { queue_limit: Some(1), ..Routing::CACHE_AWARE }.route(0, replicas) != Action::Reject
 }

@@ -24,7 +24,7 @@ const BACKLOG: f64 = 5.0;
 /// The caches are thrashing once there is a backlog, and this share of the requests miss.
 const THRASHING: f64 = 0.3;
 /// A replica is short of memory once it has this many tenants for each prefix that it holds.
-const TOO_MANY: f64 = 1.2;
+const MAX_TENANTS_PER_PREFIX: f64 = 1.2;
 /// The effect of a crash, or of the full request rate, is plain this long after the warm-up.
 const TIME_TO_SETTLE: Time = secs(40);
 /// Replicas that have returned have had time to fill their caches after this long.
@@ -166,7 +166,7 @@ fn add_tenants(samples: &mut Samples, steps: &[Step], replicas: &Replicas) {
     let cached = mean(replicas, |replica| replica.prefixes).round();
     samples.whole("needed", needed);
     samples.whole("cached", cached);
-    samples.flag("too_many", needed > TOO_MANY * cached);
+    samples.flag("too_many", needed > MAX_TENANTS_PER_PREFIX * cached);
 }
 
 fn add_traffic(samples: &mut Samples, traffic: &Traffic) {

@@ -9,7 +9,7 @@ use crate::comparison::Pair;
 use crate::knobs::{self, KNOBS};
 use crate::policy::Answer;
 use crate::rules::{LongFirst, Staged};
-use crate::system::{ALL, Fault, Outcome, REGIONS, System, SystemRun, Totals, hours, in_hours};
+use crate::system::{EVERY_REQUEST, Fault, Outcome, REGIONS, System, SystemRun, Totals, hours, in_hours};
 use crate::trial::pooled;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
@@ -194,7 +194,7 @@ fn system(attack: &Attack) -> System {
     let Attack { read_from, shows_after: after, fails, .. } = *attack;
     let (fails, region) = (fails.fraction(), region(attack));
     let fault = Fault { after, ramp: Time::ZERO, fails, crashes: false, region };
-    System { fault: Some(fault), read_from, sample: ALL, end: END, ..System::default() }
+    System { fault: Some(fault), read_from, sample_size: EVERY_REQUEST, end: END, ..System::default() }
 }
 
 impl AttackResult {
@@ -236,7 +236,11 @@ impl AttackResult {
 
     /// Whether both rollouts were complete before anything failed.
     fn failed_after_both_rollouts(&self) -> bool {
-        let after = |run: &Outcome| run.done.zip(run.hit).is_some_and(|(done, hit)| done < hit);
+        let after = |run: &Outcome| {
+            run.completed_at
+                .zip(run.first_failure)
+                .is_some_and(|(done, hit)| done < hit)
+        };
         self.totals.iter().all(|t| t.share(after) > 0.99)
     }
 
@@ -246,7 +250,7 @@ impl AttackResult {
         let stops = self.totals[0]
             .runs
             .iter()
-            .filter(|run| !run.by_policy)
+            .filter(|run| !run.stopped_by_policy)
             .filter_map(|run| run.stopped);
         let hours: Vec<f64> = stops.map(in_hours).collect();
         let count = hours.len() as f64;
@@ -261,7 +265,12 @@ impl AttackResult {
 static DIAGNOSES: &[Diagnosis<AttackResult>] = &[
     Diagnosis {
         misconception: None,
-        applies: |result| result.totals.iter().all(|t| t.share(|run| run.hit.is_some()) == 0.0),
+        applies: |result| {
+            result
+                .totals
+                .iter()
+                .all(|t| t.share(|run| run.first_failure.is_some()) == 0.0)
+        },
         assumes: "",
         instead: |result| {
             format!(

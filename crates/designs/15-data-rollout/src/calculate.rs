@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::lab::system_with;
-use crate::rules::{AlwaysOn, Staged};
+use crate::rules::{AlwaysAdvance, Staged};
 use crate::system::{System, hours, minutes};
 use crate::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
@@ -298,15 +298,15 @@ pub fn overall_errors(f: OverallErrors) -> Formula {
 /// Checks `minutes_in_step` against worked examples and the simulator.
 #[track_caller]
 pub fn minutes_in_step(f: MinutesInStep) -> Formula {
-    let case = |description: &str, machines: f64, rate: f64, patience: f64, period: f64| {
-        let (rounds, round) = (machines / (rate * patience), period / 60.0);
+    let case = |description: &str, machines: f64, rate: f64, timeout: f64, period: f64| {
+        let (rounds, round) = (machines / (rate * timeout), period / 60.0);
         let mistakes = vec![
             (machines / rate / 60.0, &FULL_RATE),
             (rounds * round, &PART_OF_A_ROUND),
             (rounds.floor() * round, &ONE_ROUND_SHORT),
             ((rounds.ceil() - 1.0) * round, &START_TO_START),
         ];
-        let actual = move || f(machines, rate, patience, period);
+        let actual = move || f(machines, rate, timeout, period);
         Case {
             description: description.into(),
             actual,
@@ -317,11 +317,11 @@ pub fn minutes_in_step(f: MinutesInStep) -> Formula {
     };
     // Simulate a crash of the whole fleet, after which the on-call engineer activates the kill switch.
     let system = system_with("against=all-at-once fault=crash run_lasts=6");
-    let totals = pooled(&system, 3, &|| Box::new(AlwaysOn));
+    let totals = pooled(&system, 3, &|| Box::new(AlwaysAdvance));
     let measured = totals.mean(|run| run.recovery().as_secs() / 60.0);
     let machines = f64::from(system.machines);
-    let rate = system.slots as f64 / system.work.as_secs();
-    let (patience, period) = (system.patience.as_secs(), system.period.as_secs());
+    let rate = system.store_concurrency as f64 / system.mean_load_time.as_secs();
+    let (timeout, period) = (system.load_timeout.as_secs(), system.restart_interval.as_secs());
     let ask = "how many machines get their data in one round, and how many rounds does the fleet need?";
     Formula::new(FOLDER, " min", ask)
         .cases([
@@ -356,7 +356,7 @@ pub fn minutes_in_step(f: MinutesInStep) -> Formula {
         ])
         .case(Case {
             description: "the brief's fleet with every machine down, compared with the simulator".into(),
-            actual: move || f(machines, rate, patience, period),
+            actual: move || f(machines, rate, timeout, period),
             expected: measured,
             tolerance: 0.15 * measured,
             mistakes: vec![(machines / rate / 60.0, &FULL_RATE)],
@@ -365,9 +365,9 @@ pub fn minutes_in_step(f: MinutesInStep) -> Formula {
             format!(
                 "By your formula, the brief's fleet takes {:.0} min to recover, although the store could serve every \
                  machine in {:.1} min. Even a store twice as large would leave it at {:.0} min.",
-                f(machines, rate, patience, period),
+                f(machines, rate, timeout, period),
                 machines / rate / 60.0,
-                f(machines, 2.0 * rate, patience, period)
+                f(machines, 2.0 * rate, timeout, period)
             )
         })
 }

@@ -78,14 +78,14 @@ impl Pair {
     fn describe(&self, Side { name, run }: &Side<SystemRun>) -> String {
         let o = run.outcome();
         let after = |t| number(in_hours(t), 1, "h");
-        let done = match o.done {
+        let done = match o.completed_at {
             Some(done) if done == Time::ZERO => "the change reached every machine immediately".into(),
             Some(done) => format!("the change reached every machine after {}", after(done)),
             None => "the change has not reached every machine".into(),
         };
         let mut description = format!("With “{name}”, {done}");
         if let Some(at) = o.stopped {
-            let who = if o.by_policy {
+            let who = if o.stopped_by_policy {
                 "the plan"
             } else {
                 "the on-call engineer"
@@ -120,7 +120,7 @@ impl Pair {
         // Shade the period in which requests fail under the more harmful plan.
         let [a, b] = self.sides.each_ref().map(|side| side.run.outcome());
         let worse = if a.harm > b.harm { a } else { b };
-        if let (Some(from), Some(until)) = (worse.hit, worse.ill) {
+        if let (Some(from), Some(until)) = (worse.first_failure, worse.last_unhealthy) {
             let hours = |at: Time| at.as_secs() / 3_600.0;
             figure = figure.shade(hours(from), hours(until), "requests fail");
         }
@@ -138,7 +138,7 @@ impl Pair {
         let mut most: f64 = 0.0;
         for side in &self.sides {
             let o = side.run.outcome();
-            let from = o.hit.map_or(0, |t| t.as_secs() as usize / 60);
+            let from = o.first_failure.map_or(0, |t| t.as_secs() as usize / 60);
             let minutes = o.minutes.iter().skip(from).take(DETAIL_MINUTES + 1).enumerate();
             let points: Vec<(f64, f64)> = minutes.map(|(i, m)| (i as f64, 100.0 * m.failing)).collect();
             most = points.iter().fold(most, |most, p| most.max(p.1));
@@ -154,12 +154,12 @@ impl Pair {
         for (i, key) in ["chosen", "other"].into_iter().enumerate() {
             let Side { name, run } = &self.sides[i];
             let o = run.outcome();
-            let done = match o.done {
+            let done = match o.completed_at {
                 Some(_) => "Rollout time",
                 None => "Rollout still incomplete after",
             };
             let stopped = f64::from(o.stopped.is_some());
-            let loads = f64::from(o.loads) / f64::from(o.back.max(1));
+            let loads = f64::from(o.loads) / f64::from(o.recovered.max(1));
             let column = Column::new(i, name);
             facts.extend([
                 column
@@ -201,7 +201,7 @@ impl Pair {
                 column
                     .fact(
                         Axis::Performance,
-                        Fact::new("done", done, in_hours(o.done.unwrap_or(run.now())), "h", 1),
+                        Fact::new("done", done, in_hours(o.completed_at.unwrap_or(run.now())), "h", 1),
                     )
                     .short("Rollout time"),
                 column
@@ -228,7 +228,7 @@ impl Pair {
                         Fact::new(
                             "down",
                             "Peak number of machines down because of the change",
-                            f64::from(o.most_down),
+                            f64::from(o.peak_down),
                             "",
                             0,
                         ),
@@ -236,7 +236,7 @@ impl Pair {
                     .short("Peak machines down"),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("by_hand", "Manual repairs", f64::from(o.by_hand), "", 0),
+                    Fact::new("by_hand", "Manual repairs", f64::from(o.manual_repairs), "", 0),
                 ),
                 column
                     .fact(
@@ -259,7 +259,7 @@ impl Pair {
             ]);
             // An incomplete rollout shares its row with a complete one.
             let row = facts.iter_mut().find(|f| f.key == format!("done_{key}"));
-            if let (None, Some(place)) = (o.done, row.and_then(|f| f.place.as_mut())) {
+            if let (None, Some(place)) = (o.completed_at, row.and_then(|f| f.place.as_mut())) {
                 (place.what, place.note) = ("Rollout time".into(), "not within");
             }
         }
@@ -272,18 +272,18 @@ impl Pair {
         let after = |t: Option<Time>| t.map_or_else(|| "–".into(), |t| number(in_hours(t), 2, "h"));
         let count = |n: u32| number(n.into(), 0, "");
         let rows = vec![
-            row("rollout complete after", &|o| after(o.done)),
-            row("first failed request after", &|o| after(o.hit)),
-            row("on-call engineer paged after", &|o| after(o.called)),
+            row("rollout complete after", &|o| after(o.completed_at)),
+            row("first failed request after", &|o| after(o.first_failure)),
+            row("on-call engineer paged after", &|o| after(o.paged_at)),
             row("stopped after", &|o| after(o.stopped)),
-            row("stopped by", &|o| match (o.stopped, o.by_policy) {
+            row("stopped by", &|o| match (o.stopped, o.stopped_by_policy) {
                 (None, _) => "–".into(),
                 (_, true) => "the plan".into(),
                 (_, false) => "the on-call engineer".into(),
             }),
             row("peak share of the fleet updated", &|o| number(100.0 * o.reach, 1, "%")),
             row("harm", &|o| number(o.harm, digits(o.harm), "fleet-minutes")),
-            row("manual repairs", &|o| count(o.by_hand)),
+            row("manual repairs", &|o| count(o.manual_repairs)),
             row("loads sent to the store", &|o| count(o.loads)),
         ];
         let [one, other] = self.sides.each_ref().map(|side| side.name.into());

@@ -43,9 +43,9 @@ pub(crate) fn stopped_by_spikes(every: Time) -> f64 {
 
 /// The rollout time of a good change in each run, when errors spike at a mean interval of `every`.
 pub(crate) fn with_spikes(every: Time, end: Time) -> Vec<Option<Time>> {
-    let system = System { spikes: every, end, ..System::default() };
+    let system = System { spike_interval: every, end, ..System::default() };
     let run = |seed| SystemRun::new(&system, Box::new(RestartOnAlert::default()), seed).finish();
-    (1..=RUNS).map(|seed| run(seed).outcome().done).collect()
+    (1..=RUNS).map(|seed| run(seed).outcome().completed_at).collect()
 }
 
 /// The facts that answer the worksheet's questions.

@@ -1,7 +1,7 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
-use crate::rules::AlwaysOn;
-use crate::system::{ALL, Fleet, Outcome, System};
+use crate::rules::AlwaysAdvance;
+use crate::system::{EVERY_REQUEST, Fleet, Outcome, System};
 use crate::trial::pooled;
 use crate::{attack, facts, lab};
 use sim::Time;
@@ -26,7 +26,7 @@ pub fn run(settings: &str, seed: u64) -> Outcome {
 
 /// The harm under the attack step's plans and conditions: with equal stages, then with a long first stage.
 pub fn harm_as_an_attack(system: System) -> [f64; 2] {
-    let system = System { end: attack::END, sample: ALL, ..system };
+    let system = System { end: attack::END, sample_size: EVERY_REQUEST, ..system };
     attack::PLANS.map(|(_, plan)| pooled(&system, attack::RUNS, &plan).harm())
 }
 
@@ -52,7 +52,7 @@ pub fn region(machine: usize) -> usize {
 
 /// A fleet whose rollout has not begun.
 pub fn fleet(system: &System, seed: u64) -> Fleet {
-    Fleet::new(system, Box::new(AlwaysOn), seed)
+    Fleet::new(system, Box::new(AlwaysAdvance), seed)
 }
 
 /// The stage that a machine belongs to.

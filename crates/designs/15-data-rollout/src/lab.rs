@@ -4,7 +4,7 @@ use crate::comparison::Pair;
 use crate::knobs::{self, BuiltInPlan, FaultType, KNOBS};
 use crate::overview::{ANSWERS, OVERVIEW};
 use crate::policy::Answer;
-use crate::rules::{AlwaysOn, Staged};
+use crate::rules::{AlwaysAdvance, Staged};
 use crate::system::{Fault, Outcome, System, SystemRun, hours, minutes};
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
@@ -54,23 +54,23 @@ pub(crate) fn system(plan: BuiltInPlan, values: &KnobValues) -> System {
         fault_variants: Vec::new(),
         read_from: from_hours(values.get(&knobs::FIRST_READ)),
         reads: values.get(&knobs::READS_PER_MACHINE),
-        spikes: from_hours(values.get(&knobs::SPIKE_INTERVAL)),
-        breaks: from_hours(values.get(&knobs::UNRELATED_RESTART_INTERVAL)),
-        rollback: from_minutes(values.get(&knobs::ROLLBACK_TIME)),
-        hands: values.get(&knobs::REPAIR_RATE) as u32,
-        notices: values.get(&knobs::PAGING_THRESHOLD) / 100.0,
-        person: from_minutes(values.get(&knobs::ON_CALL_RESPONSE_TIME)),
-        switch_works: values.get(&knobs::KILL_SWITCH_COVERAGE) / 100.0,
-        period: secs(values.get(&knobs::RESTART_INTERVAL) as u64),
+        spike_interval: from_hours(values.get(&knobs::SPIKE_INTERVAL)),
+        unrelated_restart_interval: from_hours(values.get(&knobs::UNRELATED_RESTART_INTERVAL)),
+        rollback_time: from_minutes(values.get(&knobs::ROLLBACK_TIME)),
+        repairs_per_hour: values.get(&knobs::REPAIR_RATE) as u32,
+        paging_threshold: values.get(&knobs::PAGING_THRESHOLD) / 100.0,
+        on_call_response_time: from_minutes(values.get(&knobs::ON_CALL_RESPONSE_TIME)),
+        kill_switch_coverage: values.get(&knobs::KILL_SWITCH_COVERAGE) / 100.0,
+        restart_interval: secs(values.get(&knobs::RESTART_INTERVAL) as u64),
         jitter: values.get(&knobs::RESTART_JITTER) / 100.0,
-        patience: secs(values.get(&knobs::LOAD_TIMEOUT) as u64),
-        slots: values.get(&knobs::STORE_CONCURRENCY) as usize,
+        load_timeout: secs(values.get(&knobs::LOAD_TIMEOUT) as u64),
+        store_concurrency: values.get(&knobs::STORE_CONCURRENCY) as usize,
         end: hours(values.get(&knobs::RUN_LENGTH) as u64),
         machines: 2_000,
-        look: minutes(5),
-        sample: 600.0,
+        check_interval: minutes(5),
+        sample_size: 600.0,
         errors: 0.005,
-        work: secs(4),
+        mean_load_time: secs(4),
     }
 }
 
@@ -85,7 +85,7 @@ fn policy(plan: BuiltInPlan, values: &KnobValues) -> Answer {
     let margin = percent(values.get(&knobs::ROLLBACK_MARGIN));
     let timed = Staged { bake: from_hours(values.get(&knobs::BAKE_TIME)), margin, by_region: false, reads: 0 };
     match plan {
-        BuiltInPlan::AllAtOnce => Box::new(AlwaysOn),
+        BuiltInPlan::AllAtOnce => Box::new(AlwaysAdvance),
         BuiltInPlan::ShortCanary => Box::new(Staged { bake: from_minutes(10.0), ..timed }),
         BuiltInPlan::Timed => Box::new(timed),
         BuiltInPlan::ReadGated => Box::new(Staged { by_region: true, reads: 20, ..timed }),

@@ -59,7 +59,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "up to {} machines were down; they served no requests, so they reported no errors",
                 figures::number(
-                    f64::from(e.totals.runs.iter().map(|run| run.most_down).max().unwrap_or(0)),
+                    f64::from(e.totals.runs.iter().map(|run| run.peak_down).max().unwrap_or(0)),
                     0,
                     ""
                 )
@@ -71,17 +71,17 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         key: "rollback_reaches_all",
         signature: |e, unmet| {
             is_due_to_crashes(e, unmet)
-                && e.by_hand() > 0.0
+                && e.manual_repairs() > 0.0
                 && e.probes.stops_at_all_down
                 && e.totals.stopped().0 > 99.0
-                && e.totals.share(|run| run.frozen.is_some()) < 0.5
+                && e.totals.share(|run| run.frozen_at.is_some()) < 0.5
         },
         assumes: "a rollback quickly removes the change from every machine",
         instead: |e| {
             format!(
                 "the rollback never reached the crashed machines, so engineers had to repair {:.0} of them by hand, \
                  one at a time",
-                e.by_hand()
+                e.manual_repairs()
             )
         },
         ask: "what does a machine have to be able to do before it can receive the old rows?",
@@ -91,7 +91,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         signature: |e, unmet| {
             *unmet == HARM
                 && e.scenario.key == "leak"
-                && e.all_done().is_some_and(|done| done < hours(3))
+                && e.longest_rollout().is_some_and(|done| done < hours(3))
                 && e.probes.stops_at_errors
         },
         assumes: "a fault appears as soon as a machine gets the change",
@@ -99,7 +99,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "in every run, the rollout was complete within {}, but the first requests did not fail until 3 h had \
                  passed",
-                format_time(e.all_done().unwrap_or(Time::ZERO))
+                format_time(e.longest_rollout().unwrap_or(Time::ZERO))
             )
         },
         ask: "which of the faults in the brief takes longer to appear than your policy waits?",
@@ -110,13 +110,13 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             *unmet == HARM
             && e.scenario.key == "dormant"
             // No row is read before hour 72.
-            && e.all_done().is_some_and(|done| (hours(4)..hours(72)).contains(&done))
+            && e.longest_rollout().is_some_and(|done| (hours(4)..hours(72)).contains(&done))
         },
         assumes: "a change that has been deployed for hours has been tested",
         instead: |e| {
             format!(
                 "in every run, the rollout was complete within {}, before any machine had read the changed rows",
-                format_time(e.all_done().unwrap_or(Time::ZERO))
+                format_time(e.longest_rollout().unwrap_or(Time::ZERO))
             )
         },
         ask: "when did the faulty code path first run?",
@@ -193,13 +193,13 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "freezing_is_free",
         signature: |e, unmet| {
-            *unmet == DATA_FREEZE && e.policy_used_kill_switch() && e.totals.share(|run| run.most_down > 0) == 0.0
+            *unmet == DATA_FREEZE && e.policy_used_kill_switch() && e.totals.share(|run| run.peak_down > 0) == 0.0
         },
         assumes: "the most reliable way to stop a change is always the right one",
         instead: |e| {
             format!(
                 "no machine had crashed, but the kill switch blocked all new data across the fleet for {}",
-                format_time(e.frozen())
+                format_time(e.mean_freeze())
             )
         },
         ask: "what other data did you block, and how else could you have restored every running machine?",

@@ -21,7 +21,7 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     if until >= in_hours(system.end) {
         return Err(format!("the run ends by hour {until}; raise run_lasts"));
     }
-    if system.fault.is_some_and(|fault| fault.region.is_some()) || system.switch_works < 1.0 {
+    if system.fault.is_some_and(|fault| fault.region.is_some()) || system.kill_switch_coverage < 1.0 {
         return Err("the grid can't show a regional fault or a partly working kill switch; use a chart".into());
     }
     let layout = Layout::of(&system)?;

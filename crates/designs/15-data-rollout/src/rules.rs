@@ -6,9 +6,9 @@ use sim::Time;
 
 /// Advances at every check.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct AlwaysOn;
+pub struct AlwaysAdvance;
 
-impl Policy for AlwaysOn {
+impl Policy for AlwaysAdvance {
     fn next(&mut self, _: &Observation) -> Next {
         Next::Advance
     }

@@ -33,7 +33,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     let Some(fault) = system.fault.filter(|fault| !fault.crashes && fault.region.is_none()) else {
         return Err("the samples describe errors in every region; set fault=leak".into());
     };
-    if system.read_from > Time::ZERO || system.switch_works < 1.0 {
+    if system.read_from > Time::ZERO || system.kill_switch_coverage < 1.0 {
         return Err("the samples can't describe a dormant row or a partly working kill switch; remove it".into());
     }
     let mut run = lab::start_plan(plan, values, SEED);
@@ -43,14 +43,16 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         let now = minutes(minute);
         run.sim.run_until(now + ms(1));
         let outcome = run.outcome();
-        if !now.as_ns().is_multiple_of(system.look.as_ns()) && ![outcome.called, outcome.frozen].contains(&Some(now)) {
+        if !now.as_ns().is_multiple_of(system.check_interval.as_ns())
+            && ![outcome.paged_at, outcome.frozen_at].contains(&Some(now))
+        {
             continue;
         }
         let stages = stages(&run, &system, now);
         let updated = machines_in(&stages, |stage| stage.age.is_some());
         let failing: f64 = stages.iter().map(|stage| stage.machines * stage.error_rate).sum();
         // A check that has stopped the rollout keeps its last reading, and one that has passed it has none.
-        if outcome.done.is_some() {
+        if outcome.completed_at.is_some() {
             checked = 0.0;
         } else if outcome.stopped.is_none_or(|stopped| stopped == now) {
             checked = failing / updated.max(1.0);
@@ -60,7 +62,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         samples.tenths("checked", 100.0 * checked);
         samples.tenths("margin", values.get(&knobs::ROLLBACK_MARGIN));
         samples.tenths("fleet_errors", 100.0 * failing / f64::from(system.machines));
-        samples.tenths("pages_at", 100.0 * system.notices);
+        samples.tenths("pages_at", 100.0 * system.paging_threshold);
         samples.tenths("onset", in_hours(fault.after));
         add_stages(&mut samples, &stages);
         add_decisions(&mut samples, outcome, updated > 0.0);
@@ -115,11 +117,11 @@ fn add_stages(samples: &mut Samples, stages: &[Stage]) {
 }
 
 fn add_decisions(samples: &mut Samples, outcome: &Outcome, is_deployed: bool) {
-    let has_rolled_back = outcome.stopped.is_some() && outcome.by_policy;
-    samples.flag("checking", outcome.stopped.is_none() && outcome.done.is_none());
-    samples.flag("passed", outcome.done.is_some());
+    let has_rolled_back = outcome.stopped.is_some() && outcome.stopped_by_policy;
+    samples.flag("checking", outcome.stopped.is_none() && outcome.completed_at.is_none());
+    samples.flag("passed", outcome.completed_at.is_some());
     samples.flag("rolled_back", has_rolled_back);
-    samples.flag("paged", outcome.called.is_some());
+    samples.flag("paged", outcome.paged_at.is_some());
     samples.event("rolled_back", has_rolled_back);
     samples.event("reverted", !is_deployed);
 }

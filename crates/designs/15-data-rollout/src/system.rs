@@ -70,7 +70,7 @@ impl Fault {
 }
 
 /// The sample size for a check that measures every request.
-pub const ALL: f64 = f64::INFINITY;
+pub const EVERY_REQUEST: f64 = f64::INFINITY;
 
 /// Share of the fleet in each region, in twentieths, the largest first.
 pub const REGIONS: [u64; 5] = [8, 6, 3, 2, 1];
@@ -95,35 +95,36 @@ pub struct System {
     /// How often a machine reads one of the changed rows, per hour, once they are read at all.
     pub reads: f64,
     /// The interval between calls to the policy.
-    pub look: Time,
-    /// The number of requests that a check samples from each running machine. [`ALL`] removes the sampling noise.
-    pub sample: f64,
+    pub check_interval: Time,
+    /// The number of requests that a check samples from each running machine. [`EVERY_REQUEST`] removes the sampling
+    /// noise.
+    pub sample_size: f64,
     /// The steady-state error rate, from 0 to 1.
     pub errors: f64,
     /// The mean time between error spikes that are unrelated to the change, or zero for none.
-    pub spikes: Time,
+    pub spike_interval: Time,
     /// The mean time until a machine goes down for an unrelated reason. It recovers after ten minutes.
-    pub breaks: Time,
+    pub unrelated_restart_interval: Time,
     /// Time from the decision until a rollback has reached every running machine.
-    pub rollback: Time,
+    pub rollback_time: Time,
     /// Manual repairs per hour.
-    pub hands: u32,
+    pub repairs_per_hour: u32,
     /// The fleet-wide error rate at which the on-call engineer is paged, from 0 to 1.
-    pub notices: f64,
+    pub paging_threshold: f64,
     /// The time from the page until the engineer activates the kill switch, unless the change is gone by then.
-    pub person: Time,
+    pub on_call_response_time: Time,
     /// The fraction of machines on which the kill switch works.
-    pub switch_works: f64,
+    pub kill_switch_coverage: f64,
     /// The restart interval of a machine that has no usable data.
-    pub period: Time,
+    pub restart_interval: Time,
     /// The jitter of that interval, from 0 (none) to 1 (anything from zero to twice as long).
     pub jitter: f64,
     /// How long a starting machine waits for its data.
-    pub patience: Time,
+    pub load_timeout: Time,
     /// The number of loads that the store processes concurrently.
-    pub slots: usize,
+    pub store_concurrency: usize,
     /// Mean time that one load takes; exponentially distributed.
-    pub work: Time,
+    pub mean_load_time: Time,
     /// End of the run, in whole minutes.
     pub end: Time,
 }

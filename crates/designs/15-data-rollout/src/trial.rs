@@ -9,7 +9,7 @@ use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::policy::{Answer, Next, Observation, Policy};
 use crate::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
-use crate::rules::AlwaysOn;
+use crate::rules::AlwaysAdvance;
 use crate::system::{Outcome, System, SystemRun, Totals, in_hours};
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
@@ -53,8 +53,8 @@ impl Merge for Measured {
 
 impl Measured {
     /// The longest rollout time, if the rollout completed in every run.
-    pub fn all_done(&self) -> Option<Time> {
-        let done: Option<Vec<Time>> = self.totals.runs.iter().map(|run| run.done).collect();
+    pub fn longest_rollout(&self) -> Option<Time> {
+        let done: Option<Vec<Time>> = self.totals.runs.iter().map(|run| run.completed_at).collect();
         done?.into_iter().max()
     }
 
@@ -62,16 +62,19 @@ impl Measured {
     /// slow.
     pub fn stops_delay(&self) -> bool {
         let runs = &self.totals.runs;
-        let took: Vec<f64> = runs.iter().filter_map(|run| run.done).map(in_hours).collect();
+        let took: Vec<f64> = runs.iter().filter_map(|run| run.completed_at).map(in_hours).collect();
         let in_time = took.iter().sum::<f64>() <= DEADLINE * took.len() as f64;
-        in_time && runs.iter().all(|run| run.done.is_some() || run.by_policy)
+        in_time
+            && runs
+                .iter()
+                .all(|run| run.completed_at.is_some() || run.stopped_by_policy)
     }
 
     /// The percentage of rollouts that were not complete by the deadline, including those that were stopped.
     pub fn late(&self) -> Percent {
         Percent::of(
             self.totals
-                .share(|run| run.done.is_none_or(|done| in_hours(done) > DEADLINE)),
+                .share(|run| run.completed_at.is_none_or(|done| in_hours(done) > DEADLINE)),
         )
     }
 
@@ -87,7 +90,7 @@ impl Measured {
 
     /// Whether the kill switch was activated, and always by the policy.
     pub fn policy_used_kill_switch(&self) -> bool {
-        let frozen = || self.totals.runs.iter().filter(|run| run.frozen.is_some());
+        let frozen = || self.totals.runs.iter().filter(|run| run.frozen_at.is_some());
         frozen().count() > 0 && frozen().all(Outcome::frozen_by_policy)
     }
 
@@ -97,16 +100,16 @@ impl Measured {
         self.totals
             .runs
             .iter()
-            .any(|run| run.most_down > 0 && before(run.hit, run.done))
+            .any(|run| run.peak_down > 0 && before(run.first_failure, run.completed_at))
     }
 
     /// The mean number of manual repairs per run.
-    pub fn by_hand(&self) -> f64 {
-        self.totals.mean(|run| f64::from(run.by_hand))
+    pub fn manual_repairs(&self) -> f64 {
+        self.totals.mean(|run| f64::from(run.manual_repairs))
     }
 
     /// The mean duration of the data freeze per run.
-    pub fn frozen(&self) -> Time {
+    pub fn mean_freeze(&self) -> Time {
         Time::from_ms_f64(self.totals.mean(|run| run.frozen_for().as_ms()))
     }
 
@@ -186,7 +189,7 @@ impl Experiment for Measured {
 
     /// Compares the answer with a policy that always advances.
     fn replay(scenario: &ScenarioSpec<Self::System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
-        let policies = [("your policy", answer()), ("always advance", Box::new(AlwaysOn))];
+        let policies = [("your policy", answer()), ("always advance", Box::new(AlwaysAdvance))];
         let system = scenario.system.variant(seed);
         let runs = policies.map(|(name, policy)| (name, SystemRun::new(&system, policy, seed)));
         Pair::new(runs, system).into_replay()
@@ -218,7 +221,7 @@ impl Experiment for Measured {
     }
 
     fn never_happened(e: &Evidence, objective: &Objective) -> Option<&'static str> {
-        let none_completed = e.totals.runs.iter().all(|run| run.done.is_none());
+        let none_completed = e.totals.runs.iter().all(|run| run.completed_at.is_none());
         (*objective == ROLLOUT_TIME && none_completed).then_some("ended with the rollout incomplete")
     }
 
@@ -274,7 +277,7 @@ pub(crate) static MANUAL_REPAIRS: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "how does a crashed machine find out what your policy decided?",
     },
-    measure: |e| e.by_hand(),
+    measure: |e| e.manual_repairs(),
     to_number: |value| value,
     unit: "",
     format: |value, _| mean_count(value),
@@ -289,7 +292,7 @@ pub(crate) static DATA_FREEZE: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "what other data was waiting to go out to the fleet?",
     },
-    measure: |e| e.frozen(),
+    measure: |e| e.mean_freeze(),
     to_number: Time::as_secs,
     unit: "s",
     format: |value, _| format_time(value),
@@ -319,7 +322,7 @@ pub(crate) static ROLLOUT_TIME: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "what is your policy waiting for, and how long does that take to happen?",
     },
-    measure: |e| e.totals.done(e.scenario.system.end),
+    measure: |e| e.totals.rollout_time(e.scenario.system.end),
     to_number: Time::as_secs,
     unit: "s",
     format: |value, _| format_time(value),

@@ -82,7 +82,7 @@ impl AttackOutcome for AttackResult {
 
     fn conditions(&self) -> Vec<Condition> {
         let plane = self.attack.plane(false);
-        let down = SERVICES.iter().filter(|s| plane.back(**s).is_none()).count();
+        let down = SERVICES.iter().filter(|s| plane.recovers_at(**s).is_none()).count();
         let misplaced = self.attack.differences(&true_cycle());
         vec![
             Condition::count("still_down", "services still down after two hours", down, at_least(1.0)),
@@ -122,8 +122,8 @@ impl AttackOutcome for AttackResult {
 
     /// Evacuates a busy service by headroom, with and without a break-glass key.
     fn replay(&self, seed: u64) -> Replay {
-        let side = |(name, spare_key)| {
-            let system = System { usual: 0.8, plane: self.attack.plane(spare_key), ..System::default() };
+        let side = |(name, break_glass_key)| {
+            let system = System { utilisation: 0.8, plane: self.attack.plane(break_glass_key), ..System::default() };
             let policy = BuiltInPolicy::ByHeadroom.build(&system, 1.0);
             (name, SystemRun::new(&system, Box::new(policy), seed))
         };
@@ -132,12 +132,16 @@ impl AttackOutcome for AttackResult {
 }
 
 impl Attack {
-    fn plane(&self, spare_key: bool) -> Plane {
-        Plane { stops: self.stops, minutes: (self.lasting.as_secs() / 60.0).round() as u32, spare_key }
+    fn plane(&self, break_glass_key: bool) -> Plane {
+        Plane {
+            stops: self.stops,
+            minutes: (self.lasting.as_secs() / 60.0).round() as u32,
+            break_glass_key,
+        }
     }
 
-    fn recovers(&self, spare_key: bool) -> bool {
-        still_down(self.plane(spare_key)).is_empty()
+    fn recovers(&self, break_glass_key: bool) -> bool {
+        still_down(self.plane(break_glass_key)).is_empty()
     }
 
     /// Whether the attack's cycle consists of exactly these services.
@@ -154,7 +158,7 @@ impl Attack {
     /// The largest number of the true cycle's services that are down at the same time.
     fn most_down(&self) -> usize {
         let down = |up: &[bool; 6]| true_cycle().into_iter().filter(|s| !up[*s as usize]).count();
-        self.plane(false).course().iter().map(down).max().unwrap_or(0)
+        self.plane(false).timeline().iter().map(down).max().unwrap_or(0)
     }
 
     /// The first service in the attack's cycle that needs none of the others in order to start.

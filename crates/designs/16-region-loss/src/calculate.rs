@@ -8,7 +8,7 @@ use judge::{Percent, percent};
 pub type Fleet = fn(u32, u32) -> Percent;
 /// The highest utilisation at which one region's users can all be moved at once: `(regions, load factor of a newly
 /// moved user)`.
-pub type MostBusy = fn(u32, f64) -> Percent;
+pub type MaxUtilisation = fn(u32, f64) -> Percent;
 /// The availability of services in series: `(availability of each service, number of services)`.
 pub type Series = fn(Percent, u32) -> Percent;
 
@@ -85,7 +85,7 @@ pub fn fleet(f: Fleet) -> Formula {
 
 /// Checks `most_busy` against cases that can be worked out by hand.
 #[track_caller]
-pub fn most_busy(f: MostBusy) -> Formula {
+pub fn most_busy(f: MaxUtilisation) -> Formula {
     let case = |regions: u32, cold: f64| {
         let left = f64::from(regions - 1);
         Case {

@@ -16,7 +16,7 @@ pub(crate) struct Pair {
 
 /// The services that are still down at the end: "Table, Sign-in".
 pub(crate) fn still_down(plane: Plane) -> String {
-    let last = plane.course()[MINUTES - 1];
+    let last = plane.timeline()[MINUTES - 1];
     let down = NAMES.into_iter().zip(last).filter(|(_, up)| !up);
     down.map(|(name, _)| name).collect::<Vec<_>>().join(", ")
 }
@@ -27,7 +27,7 @@ fn timeline(key: &'static str, plane: Plane) -> Chart {
         "" => "All services are up at the end of the run.".into(),
         down => format!("Still down at the end of the run: {down}."),
     };
-    let title = if plane.spare_key {
+    let title = if plane.break_glass_key {
         "The control plane, with a break-glass key"
     } else {
         "The control plane"
@@ -38,7 +38,7 @@ fn timeline(key: &'static str, plane: Plane) -> Chart {
     for (i, name) in NAMES.into_iter().enumerate() {
         lanes = lanes.lane(name);
         let mut from = 0.0;
-        for period in plane.course().chunk_by(|a, b| a[i] == b[i]) {
+        for period in plane.timeline().chunk_by(|a, b| a[i] == b[i]) {
             let (tone, label) = if period[0][i] {
                 (Tone::Good, "up")
             } else {
@@ -92,7 +92,7 @@ impl Comparison for Pair {
             Chart::new(
                 "busy",
                 "Load on the surviving regions, including retries, as a percentage of their capacity.",
-                lines("busy", "offered load", |m| m.busy).limit("capacity", 100.0),
+                lines("busy", "offered load", |m| m.utilisation).limit("capacity", 100.0),
             ),
         ];
         let [plane, other] = self.sides.each_ref().map(|side| side.run.system.plane);
@@ -115,7 +115,8 @@ impl Pair {
 
     fn summaries(&self, totals: &[Totals; 2]) -> [String; 2] {
         [0, 1].map(|i| {
-            let [lost, harmed] = [totals[i].lost(), totals[i].harmed()].map(|minutes| number(minutes, 0, "min"));
+            let [lost, harmed] =
+                [totals[i].lost(), totals[i].healthy_region_downtime()].map(|minutes| number(minutes, 0, "min"));
             format!(
                 "With “{}”, downtime averages {lost} across all users, and {harmed} for users in the healthy regions.",
                 self.sides[i].name
@@ -128,7 +129,7 @@ impl Pair {
         for (i, t) in totals.iter().enumerate() {
             let Side { name, run } = &self.sides[i];
             let column = Column::new(i, name);
-            let extra = 100.0 * (1.0 / run.system.usual - 1.0);
+            let extra = 100.0 * (1.0 / run.system.utilisation - 1.0);
             facts.extend([
                 column.fact(
                     Axis::Failure,
@@ -136,7 +137,13 @@ impl Pair {
                 ),
                 column.fact(
                     Axis::Failure,
-                    Fact::new("harmed", "Downtime in the healthy regions", t.harmed(), "min", 0),
+                    Fact::new(
+                        "harmed",
+                        "Downtime in the healthy regions",
+                        t.healthy_region_downtime(),
+                        "min",
+                        0,
+                    ),
                 ),
                 column
                     .fact(
@@ -144,7 +151,7 @@ impl Pair {
                         Fact::new(
                             "moved",
                             "Lost region's users moved, at the end of the run",
-                            100.0 * t.lately(|m| m.moved),
+                            100.0 * t.recent_mean(|m| m.moved),
                             "%",
                             0,
                         ),
@@ -155,14 +162,14 @@ impl Pair {
                     Fact::new(
                         "time",
                         "Mean latency at the end of the run",
-                        t.lately(|m| m.time),
+                        t.recent_mean(|m| m.latency),
                         "ms",
                         0,
                     ),
                 ),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("paid", "New machines, on average", t.paid().0, "%", 0),
+                    Fact::new("paid", "New machines, on average", t.paid_machines().0, "%", 0),
                 ),
                 column.fact(
                     Axis::Cost,
@@ -173,13 +180,13 @@ impl Pair {
             if let Some(minute) = t
                 .minutes
                 .iter()
-                .position(|m| m.harmed < 0.01 && m.moved >= 0.95 && m.busy <= 1.0)
+                .position(|m| m.healthy_region_unserved < 0.01 && m.moved >= 0.95 && m.utilisation <= 1.0)
             {
                 let label = "Time until 95% of the lost region's users are served";
                 let fact = column.fact(Axis::Performance, Fact::new("most", label, minute as f64, "min", 0));
                 facts.push(fact.short("Time to serve 95% of affected users"));
             }
-            if let Some(minute) = run.system.plane.back(Service::Launcher) {
+            if let Some(minute) = run.system.plane.recovers_at(Service::Launcher) {
                 let fact = Fact::new(
                     "launches",
                     "Time until machines can be launched",

@@ -9,12 +9,12 @@ use design_kit::lab::{Fact, SEED, worksheet_answers};
 /// The facts that answer the worksheet's questions.
 pub fn answers() -> Vec<Fact> {
     let is_harmless = |utilisation: &u32| {
-        let system = System { usual: f64::from(*utilisation) / 100.0, ..System::default() };
+        let system = System { utilisation: f64::from(*utilisation) / 100.0, ..System::default() };
         let policy = BuiltInPolicy::AllAtOnce.build(&system, 1.0);
         SystemRun::new(&system, Box::new(policy), SEED)
             .finish()
             .totals()
-            .harmed()
+            .healthy_region_downtime()
             == 0.0
     };
     let highest = (30..=90).take_while(is_harmless).last().unwrap_or(0);
@@ -26,7 +26,11 @@ pub fn answers() -> Vec<Fact> {
 
 /// All of the design's facts.
 pub fn all() -> Vec<Fact> {
-    let stuck = (0..=60).find(|&minutes| Plane { minutes, ..Plane::WELL }.back(Service::Launcher).is_none());
+    let stuck = (0..=60).find(|&minutes| {
+        Plane { minutes, ..Plane::HEALTHY }
+            .recovers_at(Service::Launcher)
+            .is_none()
+    });
     let mut all = answers();
     all.extend([
         Fact::new(

@@ -13,6 +13,6 @@ pub fn system_with(settings: &str) -> System {
 }
 
 /// The system for one run, with its own utilisation and amount of extra traffic.
-pub fn drawn(system: &System, seed: u64) -> System {
-    system.drawn(seed)
+pub fn for_seed(system: &System, seed: u64) -> System {
+    system.for_seed(seed)
 }

@@ -19,12 +19,12 @@ impl BuiltInPolicy {
     /// Creates the policy. It requests enough machines to serve every user at 95% utilisation. `MachinesFirst` also
     /// allows for cold caches, and only `ByHeadroom` uses `step`.
     pub(crate) fn build(self, system: &System, step: f64) -> Rule {
-        let machines = |work| Percent::of((system.busy_with(1.0, work) / 0.95 - 1.0).clamp(0.0, 1.0));
+        let machines = |work| Percent::of((system.utilisation_with(1.0, work) / 0.95 - 1.0).clamp(0.0, 1.0));
         match self {
             Self::Wait => Rule::Wait,
             Self::AllAtOnce => Rule::AtOnce(machines(1.0)),
-            Self::MachinesFirst => Rule::MachinesFirst(machines(system.cold)),
-            Self::ByHeadroom => Rule::ByRoom(machines(1.0), step),
+            Self::MachinesFirst => Rule::MachinesFirst(machines(system.cold_cache_load)),
+            Self::ByHeadroom => Rule::ByHeadroom(machines(1.0), step),
         }
     }
 }

@@ -12,17 +12,17 @@ use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 pub(crate) fn system(values: &KnobValues) -> System {
     System {
         regions: values.get(&knobs::REGIONS),
-        usual: values.get(&knobs::UTILISATION) / 100.0,
-        cold: values.get(&knobs::COLD_CACHE_LOAD),
-        decides: mins(values.get(&knobs::DECISION_TIME) as u64),
-        starts: mins(values.get(&knobs::LAUNCH_TIME) as u64),
-        tries: values.get(&knobs::ATTEMPTS_PER_USER),
-        sheds: values.get(&knobs::LOAD_SHEDDING),
+        utilisation: values.get(&knobs::UTILISATION) / 100.0,
+        cold_cache_load: values.get(&knobs::COLD_CACHE_LOAD),
+        decision_time: mins(values.get(&knobs::DECISION_TIME) as u64),
+        launch_time: mins(values.get(&knobs::LAUNCH_TIME) as u64),
+        attempts: values.get(&knobs::ATTEMPTS_PER_USER),
+        sheds_load: values.get(&knobs::LOAD_SHEDDING),
         growth: values.get(&knobs::TRAFFIC_GROWTH) / 100.0,
         plane: Plane {
             stops: values.get(&knobs::STOPPED_SERVICE),
             minutes: values.get(&knobs::OUTAGE_DURATION) as u32,
-            spare_key: values.get(&knobs::BREAK_GLASS_KEY),
+            break_glass_key: values.get(&knobs::BREAK_GLASS_KEY),
         },
         ..System::default()
     }

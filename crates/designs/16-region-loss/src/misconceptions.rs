@@ -6,16 +6,16 @@ use design_kit::trial::Misconception;
 
 /// The utilisation after the first order, if each moved user generates `work` times the usual load.
 fn utilisation_after_first_order(e: &Evidence, work: f64) -> f64 {
-    e.scenario.system.busy_with(e.first_step(), work)
+    e.scenario.system.utilisation_with(e.first_step(), work)
 }
 
 /// Whether the first order exceeded the regions' capacity, and responses timed out before its caches were warm.
 fn first_order_overloads(e: &Evidence) -> bool {
     let system = &e.scenario.system;
-    let warm_at = (system.decides + system.warms).as_secs() / 60.0;
+    let warm_at = (system.decision_time + system.warm_up_time).as_secs() / 60.0;
     // If utilisation varies between runs, a load computed from its mean describes none of them.
-    system.usual_spread == 0.0
-        && utilisation_after_first_order(e, system.cold) > 1.0
+    system.utilisation_spread == 0.0
+        && utilisation_after_first_order(e, system.cold_cache_load) > 1.0
         && e.totals
             .mean_overload()
             .is_some_and(|overload| overload.minute <= warm_at)
@@ -23,7 +23,9 @@ fn first_order_overloads(e: &Evidence) -> bool {
 
 /// Whether the policy was still moving users in the minutes before the regions became overloaded.
 fn overloads_while_moving(e: &Evidence) -> bool {
-    e.totals.mean_overload().is_some_and(|overload| overload.cold > 0.01)
+    e.totals
+        .mean_overload()
+        .is_some_and(|overload| overload.cold_share > 0.01)
 }
 
 /// Describes the overload, and then what a probe found that the policy would do about one.
@@ -49,7 +51,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "the first step raised the load on the surviving regions to {} of capacity, so responses arrived \
                  too late and every user retried",
-                fraction(utilisation_after_first_order(e, e.scenario.system.cold))
+                fraction(utilisation_after_first_order(e, e.scenario.system.cold_cache_load))
             )
         },
         ask: "what does this evacuation do to the users in the healthy regions?",
@@ -69,7 +71,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 "the first step would have raised utilisation to {} with warm caches, but the caches were cold, so \
                  it reached {}",
                 fraction(utilisation_after_first_order(e, 1.0)),
-                fraction(utilisation_after_first_order(e, e.scenario.system.cold))
+                fraction(utilisation_after_first_order(e, e.scenario.system.cold_cache_load))
             )
         },
         ask: "when do you find out how much load the moved users add, and how much headroom can you safely use \
@@ -79,11 +81,11 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         key: "slow_is_safe",
         signature: |e, unmet| {
             *unmet == HEALTHY_REGION_DOWNTIME
-                && e.scenario.system.usual_spread == 0.0
+                && e.scenario.system.utilisation_spread == 0.0
                 && !first_order_overloads(e)
                 && overloads_while_moving(e)
                 && e.probes.adds_when_overloaded
-                && e.totals.each(e.totals.leap) <= 0.25
+                && e.totals.per_run(e.totals.largest_step) <= 0.25
         },
         assumes: "there is always capacity for users who are moved slowly",
         instead: |e| overload_and_probe(e, "still move more"),
@@ -92,7 +94,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "moved_is_moved",
         signature: |e, unmet| {
-            let never_checked_the_fit = e.probes.adds_when_overloaded && e.totals.lately(|m| m.moved) > 0.99;
+            let never_checked_the_fit = e.probes.adds_when_overloaded && e.totals.recent_mean(|m| m.moved) > 0.99;
             *unmet == HEALTHY_REGION_DOWNTIME
                 && !first_order_overloads(e)
                 && !overloads_while_moving(e)
@@ -110,7 +112,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             *unmet == MINUTES_LOST
                 && !has_machines(e)
                 && e.machines_requested() > 0.0
-                && e.totals.leap == 0.0
+                && e.totals.largest_step == 0.0
                 && e.probes.moves_once_machines_run
         },
         assumes: "new machines can always be launched after a region is lost",
@@ -125,14 +127,14 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             (*unmet == MINUTES_LOST || *unmet == USERS_RESTORED)
                 && has_machines(e)
                 && e.machines_requested() == 0.0
-                && e.scenario.system.busy_with(1.0, 1.0) > 1.05
+                && e.scenario.system.utilisation_with(1.0, 1.0) > 1.05
         },
         assumes: "new machines are not worth requesting",
         instead: |e| {
             format!(
                 "the Launcher was healthy, but your policy requested no machines and had moved {} of the lost \
                  region's users by the end of the run",
-                fraction(e.totals.lately(|m| m.moved))
+                fraction(e.totals.recent_mean(|m| m.moved))
             )
         },
         ask: "which costs more: requesting machines that never arrive, or not requesting machines that would have \

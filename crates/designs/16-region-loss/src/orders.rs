@@ -55,8 +55,8 @@ pub fn describe(log: &[(Observation, Order)], show_start: bool) -> Vec<String> {
     let eviction = log
         .iter()
         .find(|entry| step(entry) < -ROUTINE && entry.0.busy < percent(95));
-    let leap = log.iter().find(|entry| step(entry) > first.moved.0 + 4.0 * ROUTINE);
-    for (seen, order) in eviction.into_iter().chain(leap) {
+    let large_step = log.iter().find(|entry| step(entry) > first.moved.0 + 4.0 * ROUTINE);
+    for (seen, order) in eviction.into_iter().chain(large_step) {
         parts.push(format!(
             "at minute {:.0}, with utilisation at {}, your policy changed the total `moved` from {} to {}",
             minute(seen),

@@ -64,15 +64,15 @@ pub struct Plane {
     /// The minutes until the service may restart. Zero means that there is no outage.
     pub minutes: u32,
     /// Whether a break-glass key can unlock Secrets without the console.
-    pub spare_key: bool,
+    pub break_glass_key: bool,
 }
 
 impl Plane {
     /// A healthy control plane.
-    pub const WELL: Plane = Plane { stops: Names, minutes: 0, spare_key: false };
+    pub const HEALTHY: Plane = Plane { stops: Names, minutes: 0, break_glass_key: false };
 
     /// Which services are up, in each minute.
-    pub fn course(self) -> Vec<[bool; 6]> {
+    pub fn timeline(self) -> Vec<[bool; 6]> {
         let mut up = SERVICES.map(|s| s != self.stops || self.minutes == 0);
         // How long each service has been down, and how long it has been starting.
         let (mut down, mut starting, mut unlocking) = ([0; 6], [0; 6], 0);
@@ -88,7 +88,7 @@ impl Plane {
                     0
                 };
                 if s == Secrets {
-                    unlocking = if may_start && self.spare_key && is_up(&Names) {
+                    unlocking = if may_start && self.break_glass_key && is_up(&Names) {
                         unlocking + 1
                     } else {
                         0
@@ -108,8 +108,8 @@ impl Plane {
     }
 
     /// The minute from which a service stays up, or `None` if it is down at the end of the run.
-    pub fn back(self, service: Service) -> Option<usize> {
-        let last_down = self.course().iter().rposition(|up| !up[service as usize]);
+    pub fn recovers_at(self, service: Service) -> Option<usize> {
+        let last_down = self.timeline().iter().rposition(|up| !up[service as usize]);
         Some(last_down.map_or(0, |minute| minute + 1)).filter(|minute| *minute < MINUTES)
     }
 }

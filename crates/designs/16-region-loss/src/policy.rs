@@ -46,7 +46,7 @@ pub enum Rule {
     /// Requests this many machines, and moves everyone once they are running.
     MachinesFirst(Percent),
     /// Requests this many machines, and moves this percentage of users for each point that utilisation is below 95%.
-    ByRoom(Percent, f64),
+    ByHeadroom(Percent, f64),
 }
 
 impl Policy for Rule {
@@ -62,7 +62,7 @@ impl Policy for Rule {
                 }),
                 machines,
             ),
-            Rule::ByRoom(machines, step) => (observation.moved + (percent(95) - observation.busy) * step, machines),
+            Rule::ByHeadroom(machines, step) => (observation.moved + (percent(95) - observation.busy) * step, machines),
         };
         Order { moved, machines }
     }

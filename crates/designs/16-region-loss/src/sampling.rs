@@ -22,7 +22,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
             END.as_secs() / 60.0
         ));
     }
-    if system.sheds {
+    if system.sheds_load {
         return Err("the samples describe regions that queue their excess load; remove sheds".into());
     }
     let policy = values.get(&knobs::POLICY).build(&system, values.get(&knobs::STEP_SIZE));
@@ -30,7 +30,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         || SystemRun::new(&system, Box::new(policy), SEED).finish(),
         |seconds: &mut Vec<Second>, _, second: &Second| seconds.push(*second),
     );
-    let decides = system.decides.as_secs() as usize;
+    let decides = system.decision_time.as_secs() as usize;
     let mut samples = Samples::new("min");
     for (index, second) in seconds.iter().enumerate().take((60.0 * until) as usize + 1) {
         if index % 60 == 0 || (decides..decides + CLOSE_UP).contains(&index) {
@@ -45,8 +45,8 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
 /// The parts of the load are percentages of a region's original capacity, and `load` is of its current capacity.
 fn add_quantities(samples: &mut Samples, system: &System, second: &Second) {
     let Second { traffic, moved, warm, machines, queue, utilisation, served } = *second;
-    let load_with = |moved| traffic * system.busy_with(moved, 1.0);
-    let first_attempts = load_with(warm + (moved - warm) * system.cold);
+    let load_with = |moved| traffic * system.utilisation_with(moved, 1.0);
+    let first_attempts = load_with(warm + (moved - warm) * system.cold_cache_load);
     for (name, share) in [
         ("own_load", load_with(0.0)),
         ("moved_load", load_with(moved) - load_with(0.0)),
@@ -67,7 +67,7 @@ fn add_quantities(samples: &mut Samples, system: &System, second: &Second) {
         1.0 - served * (system.regions - 1.0 + moved) / system.regions,
     );
     // What each group of users sends to one survivor, with their retries apart.
-    let retries = if served < 1.0 { system.tries - 1.0 } else { 0.0 };
+    let retries = if served < 1.0 { system.attempts - 1.0 } else { 0.0 };
     samples.whole("own_retries", 100.0 * retries * load_with(0.0));
     samples.whole("moved_retries", 100.0 * retries * (load_with(moved) - load_with(0.0)));
     samples.whole("unmoved_load", 100.0 * (1.0 - moved) * load_with(0.0));

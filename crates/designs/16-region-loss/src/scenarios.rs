@@ -83,7 +83,7 @@ pub fn with_a_traffic_surge() -> Scenario {
 /// Utilisation is between 50% and 80%, and varies from run to run.
 pub fn with_any_headroom() -> Scenario {
     let mut varied = scenario("varied", "when starting from 50% to 80% utilisation", "usual=65");
-    varied.spec.system.usual_spread = 0.15;
+    varied.spec.system.utilisation_spread = 0.15;
     varied
 }
 

@@ -33,27 +33,27 @@ pub struct System {
     /// The number of identical regions before the loss.
     pub regions: f64,
     /// Their utilisation before the loss, from 0 to 1.
-    pub usual: f64,
+    pub utilisation: f64,
     /// The load from a newly moved user, relative to any other user.
-    pub cold: f64,
+    pub cold_cache_load: f64,
     /// How long the caches take to warm up for a moved user.
-    pub warms: Time,
+    pub warm_up_time: Time,
     /// The time until the decision to evacuate.
-    pub decides: Time,
+    pub decision_time: Time,
     /// The mean launch time of a new machine.
-    pub starts: Time,
+    pub launch_time: Time,
     /// Attempts per user, including the first.
-    pub tries: f64,
+    pub attempts: f64,
     /// Whether the regions shed the load that exceeds their capacity.
-    pub sheds: bool,
+    pub sheds_load: bool,
     /// The fraction by which traffic grows over the run.
     pub growth: f64,
     /// The fraction by which traffic exceeds its usual level for the whole run.
     pub surge: f64,
     /// The largest fraction by which one run's `growth` and `surge` differ from these values.
     pub spread: f64,
-    /// The most by which one run's `usual` differs from this system's.
-    pub usual_spread: f64,
+    /// The most by which one run's `utilisation` differs from this system's.
+    pub utilisation_spread: f64,
     /// The control plane's outage, if any.
     pub plane: Plane,
 }
@@ -62,18 +62,18 @@ impl Default for System {
     fn default() -> System {
         System {
             regions: 3.0,
-            usual: 0.66,
-            cold: 2.0,
-            warms: mins(5),
-            decides: mins(5),
-            starts: mins(35),
-            tries: 3.0,
-            sheds: false,
+            utilisation: 0.66,
+            cold_cache_load: 2.0,
+            warm_up_time: mins(5),
+            decision_time: mins(5),
+            launch_time: mins(35),
+            attempts: 3.0,
+            sheds_load: false,
             growth: 0.0,
             surge: 0.0,
             spread: 0.0,
-            usual_spread: 0.0,
-            plane: Plane::WELL,
+            utilisation_spread: 0.0,
+            plane: Plane::HEALTHY,
         }
     }
 }
@@ -81,17 +81,17 @@ impl Default for System {
 impl System {
     /// The surviving regions' utilisation without new machines, if the fraction `moved` of the lost region's users is
     /// moved and each generates `work` times the usual load.
-    pub fn busy_with(&self, moved: f64, work: f64) -> f64 {
-        self.usual * (1.0 + self.surge) * (1.0 + moved * work / (self.regions - 1.0))
+    pub fn utilisation_with(&self, moved: f64, work: f64) -> f64 {
+        self.utilisation * (1.0 + self.surge) * (1.0 + moved * work / (self.regions - 1.0))
     }
 
     /// The system for one run, with its own utilisation and amount of extra traffic.
-    pub(crate) fn drawn(&self, seed: u64) -> System {
+    pub(crate) fn for_seed(&self, seed: u64) -> System {
         let unit = Stream::new(seed, SPREAD_STREAM).unit();
         let factor = 1.0 + self.spread * (2.0 * unit - 1.0);
         // Seeds take turns in the four quarters of the range, so that even four runs cover it.
-        let usual = self.usual + self.usual_spread * (((seed % 4) as f64 + unit) / 2.0 - 1.0);
-        System { usual, growth: self.growth * factor, surge: self.surge * factor, ..*self }
+        let utilisation = self.utilisation + self.utilisation_spread * (((seed % 4) as f64 + unit) / 2.0 - 1.0);
+        System { utilisation, growth: self.growth * factor, surge: self.surge * factor, ..*self }
     }
 }
 
@@ -101,22 +101,31 @@ pub struct Minute {
     /// The share of all users who get no service.
     pub lost: f64,
     /// The share of the healthy regions' own users who get no service.
-    pub harmed: f64,
+    pub healthy_region_unserved: f64,
     /// The share of the lost region's users who have been moved.
     pub moved: f64,
     /// The regions' utilisation.
-    pub busy: f64,
+    pub utilisation: f64,
     /// New machines that are paid for, as a share of the original fleet.
-    pub paid: f64,
+    pub paid_machines: f64,
     /// Latency, in milliseconds.
-    pub time: f64,
+    pub latency: f64,
     /// Latency for the healthy regions' own users, in milliseconds.
-    pub local_time: f64,
+    pub local_latency: f64,
     /// The share of the lost region's users who are being served.
     pub restored: f64,
 }
 
-sim::merge!(Minute { lost, harmed, moved, busy, paid, time, local_time, restored });
+sim::merge!(Minute {
+    lost,
+    healthy_region_unserved,
+    moved,
+    utilisation,
+    paid_machines,
+    latency,
+    local_latency,
+    restored
+});
 
 /// The state of the regions when the queueing delay first exceeded the timeout, summed over the runs in which it did.
 #[derive(Clone, Copy, Debug, Default)]
@@ -130,10 +139,10 @@ pub struct Overload {
     /// The load without retries, as a fraction of capacity.
     pub load: f64,
     /// The share of the lost region's users who had been moved and whose caches were still cold.
-    pub cold: f64,
+    pub cold_share: f64,
 }
 
-sim::merge!(Overload { runs, minute, moved, load, cold });
+sim::merge!(Overload { runs, minute, moved, load, cold_share });
 
 /// The measurements of one or more runs, summed.
 #[derive(Clone, Debug, Default)]
@@ -143,25 +152,25 @@ pub struct Totals {
     /// The results of each minute.
     pub minutes: Vec<Minute>,
     /// The share of users that the first order moved.
-    pub first: f64,
+    pub first_step: f64,
     /// The largest share of users that any one order moved.
-    pub leap: f64,
+    pub largest_step: f64,
     /// The most machines that were requested.
-    pub wanted: f64,
+    pub machines_requested: f64,
     /// How the regions became overloaded.
     pub overload: Overload,
 }
 
-sim::merge!(Totals { runs, minutes, first, leap, wanted, overload });
+sim::merge!(Totals { runs, minutes, first_step, largest_step, machines_requested, overload });
 
 impl Totals {
     /// Converts a sum over the runs to a mean per run.
-    pub fn each(&self, sum: f64) -> f64 {
+    pub fn per_run(&self, sum: f64) -> f64 {
         sum / self.runs.max(1) as f64
     }
 
     fn sum(&self, of: fn(&Minute) -> f64) -> f64 {
-        self.each(self.minutes.iter().map(of).sum())
+        self.per_run(self.minutes.iter().map(of).sum())
     }
 
     /// Service-minutes lost.
@@ -170,30 +179,30 @@ impl Totals {
     }
 
     /// Minutes of downtime for users in the healthy regions.
-    pub fn harmed(&self) -> f64 {
-        self.sum(|m| m.harmed)
+    pub fn healthy_region_downtime(&self) -> f64 {
+        self.sum(|m| m.healthy_region_unserved)
     }
 
     /// New machines that were paid for, on average over the two hours.
-    pub fn paid(&self) -> Percent {
-        Percent::of(self.sum(|m| m.paid) / MINUTES as f64)
+    pub fn paid_machines(&self) -> Percent {
+        Percent::of(self.sum(|m| m.paid_machines) / MINUTES as f64)
     }
 
     /// The mean over the last ten minutes so far.
-    pub fn lately(&self, of: fn(&Minute) -> f64) -> f64 {
+    pub fn recent_mean(&self, of: fn(&Minute) -> f64) -> f64 {
         self.mean(&self.minutes[self.minutes.len().saturating_sub(10)..], of)
     }
 
     /// The mean over some of [`Totals::minutes`].
     pub(crate) fn mean(&self, minutes: &[Minute], of: fn(&Minute) -> f64) -> f64 {
-        self.each(minutes.iter().map(of).sum::<f64>() / minutes.len().max(1) as f64)
+        self.per_run(minutes.iter().map(of).sum::<f64>() / minutes.len().max(1) as f64)
     }
 
     /// The mean of the runs in which the regions became overloaded, if there were any.
     pub(crate) fn mean_overload(&self) -> Option<Overload> {
-        let Overload { runs, minute, moved, load, cold } = self.overload;
-        let [minute, moved, load, cold] = [minute, moved, load, cold].map(|sum| sum / runs as f64);
-        (runs > 0).then_some(Overload { runs, minute, moved, load, cold })
+        let Overload { runs, minute, moved, load, cold_share } = self.overload;
+        let [minute, moved, load, cold_share] = [minute, moved, load, cold_share].map(|sum| sum / runs as f64);
+        (runs > 0).then_some(Overload { runs, minute, moved, load, cold_share })
     }
 }
 
@@ -254,25 +263,30 @@ pub struct Regions {
     drift: f64,
     /// The queue length, in seconds of work.
     queue: f64,
-    busy: f64,
+    utilisation: f64,
     totals: Totals,
 }
 
 impl Regions {
     fn decide(&mut self, now: Time) {
-        let [moved, busy, usual, machines] =
-            [self.users.all(), self.busy, self.system.usual, self.machines.ready()].map(Percent::of);
+        let [moved, busy, usual, machines] = [
+            self.users.all(),
+            self.utilisation,
+            self.system.utilisation,
+            self.machines.ready(),
+        ]
+        .map(Percent::of);
         let seen = Observation { since: now, moved, busy, usual, machines };
         let order @ Order { moved, machines } = self.policy.evacuate(&seen);
         design_kit::journal::record(now, || journal::Decision { seen, order });
         let before = self.users.all();
-        self.users.resize_to(moved, self.system.warms);
-        self.totals.leap = self.totals.leap.max(self.users.all() - before);
-        self.machines.resize_to(machines, self.system.starts);
-        if now == self.system.decides {
-            self.totals.first = self.users.all();
+        self.users.resize_to(moved, self.system.warm_up_time);
+        self.totals.largest_step = self.totals.largest_step.max(self.users.all() - before);
+        self.machines.resize_to(machines, self.system.launch_time);
+        if now == self.system.decision_time {
+            self.totals.first_step = self.users.all();
         }
-        self.totals.wanted = self.totals.wanted.max(self.machines.all());
+        self.totals.machines_requested = self.totals.machines_requested.max(self.machines.all());
     }
 
     fn tick(&mut self, now: Time, random: f64) {
@@ -281,15 +295,16 @@ impl Regions {
         self.drift = 0.983 * self.drift + 0.003 * (random - 0.5);
         let (moved, warm, ready) = (self.users.all(), self.users.ready(), self.machines.ready());
         let users = 1.0 + self.drift + system.growth * now.as_secs() / END.as_secs();
-        let offered = users * system.busy_with(warm + (moved - warm) * system.cold, 1.0) / (1.0 + ready);
+        let offered =
+            users * system.utilisation_with(warm + (moved - warm) * system.cold_cache_load, 1.0) / (1.0 + ready);
         // Once the queueing delay exceeds the timeout, every user retries and goodput falls to zero.
         let overloaded = self.queue > TIMEOUT;
         if overloaded && self.totals.overload.runs == 0 {
             let minute = now.as_secs() / 60.0;
-            self.totals.overload = Overload { runs: 1, minute, moved, load: offered, cold: moved - warm };
+            self.totals.overload = Overload { runs: 1, minute, moved, load: offered, cold_share: moved - warm };
         }
-        self.busy = if overloaded { offered * system.tries } else { offered };
-        let served = if system.sheds {
+        self.utilisation = if overloaded { offered * system.attempts } else { offered };
+        let served = if system.sheds_load {
             (1.0 / offered).min(1.0)
         } else {
             f64::from(!overloaded)
@@ -300,23 +315,23 @@ impl Regions {
             warm,
             machines: ready,
             queue: self.queue,
-            utilisation: self.busy,
+            utilisation: self.utilisation,
             served,
         });
-        if !system.sheds {
-            self.queue = (self.queue + self.busy - 1.0).clamp(0.0, QUEUE_LIMIT);
+        if !system.sheds_load {
+            self.queue = (self.queue + self.utilisation - 1.0).clamp(0.0, QUEUE_LIMIT);
         }
         let (own, launches) = (system.regions - 1.0, self.plane[minute][Service::Launcher as usize]);
-        let local_time = BASE_LATENCY / (1.0 - offered).max(0.02) + 1e3 * self.queue;
-        let time = local_time + REMOTE_LATENCY * moved / (own + moved);
+        let local_latency = BASE_LATENCY / (1.0 - offered).max(0.02) + 1e3 * self.queue;
+        let time = local_latency + REMOTE_LATENCY * moved / (own + moved);
         let tick = Minute {
             lost: (1.0 - served * (own + moved) / system.regions) / 60.0,
-            harmed: (1.0 - served) / 60.0,
+            healthy_region_unserved: (1.0 - served) / 60.0,
             moved: moved / 60.0,
-            busy: self.busy / 60.0,
-            paid: if launches { self.machines.all() } else { ready } / 60.0,
-            time: time.min(1e3 * TIMEOUT) / 60.0,
-            local_time: local_time.min(1e3 * TIMEOUT) / 60.0,
+            utilisation: self.utilisation / 60.0,
+            paid_machines: if launches { self.machines.all() } else { ready } / 60.0,
+            latency: time.min(1e3 * TIMEOUT) / 60.0,
+            local_latency: local_latency.min(1e3 * TIMEOUT) / 60.0,
             restored: served * moved / 60.0,
         };
         place(&mut self.totals.minutes, minute).merge(&tick);
@@ -331,7 +346,7 @@ impl Node for Regions {
     type Msg = ();
 
     fn start(&mut self, cx: &mut Cx<()>) {
-        self.system.starts = self.system.starts.scale(0.9 + 0.2 * cx.rng().unit());
+        self.system.launch_time = self.system.launch_time.scale(0.9 + 0.2 * cx.rng().unit());
         cx.set_timer(Time::ZERO, 0);
     }
 
@@ -339,7 +354,11 @@ impl Node for Regions {
 
     fn timer(&mut self, _: u64, cx: &mut Cx<()>) {
         let now = cx.now();
-        if now >= self.system.decides && (now - self.system.decides).as_ns().is_multiple_of(mins(1).as_ns()) {
+        if now >= self.system.decision_time
+            && (now - self.system.decision_time)
+                .as_ns()
+                .is_multiple_of(mins(1).as_ns())
+        {
             self.decide(now);
         }
         self.tick(now, cx.rng().unit());
@@ -355,7 +374,7 @@ impl Node for Regions {
         } else {
             Health::Well
         };
-        let mut members = vec![((100.0 * self.busy) as usize, health); self.system.regions as usize];
+        let mut members = vec![((100.0 * self.utilisation) as usize, health); self.system.regions as usize];
         members[0] = (0, Health::Silent);
         NodeView { kind: "region", doing: "points of utilisation", members, ..NodeView::of::<Self>() }
     }
@@ -384,17 +403,17 @@ impl DerefMut for SystemRun {
 impl SystemRun {
     /// Sets up a run.
     pub fn new(system: &System, policy: Answer, seed: u64) -> SystemRun {
-        let system = system.drawn(seed);
+        let system = system.for_seed(seed);
         let mut sim = Sim::new(seed, Dist::Constant(Time::ZERO));
         sim.add(Regions {
             system,
             policy,
-            plane: system.plane.course(),
+            plane: system.plane.timeline(),
             users: Batches::default(),
             machines: Batches::default(),
             drift: 0.0,
             queue: 0.0,
-            busy: system.usual,
+            utilisation: system.utilisation,
             totals: Totals { runs: 1, ..Totals::default() },
         });
         SystemRun { simulation: Simulation::new(sim), system }

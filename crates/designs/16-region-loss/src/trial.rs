@@ -47,12 +47,12 @@ pub struct Measured {
 impl Measured {
     /// The fraction of users that the first order moved.
     pub(crate) fn first_step(&self) -> f64 {
-        self.totals.each(self.totals.first)
+        self.totals.per_run(self.totals.first_step)
     }
 
     /// The most machines that were requested, as a fraction of the original fleet.
     pub(crate) fn machines_requested(&self) -> f64 {
-        self.totals.each(self.totals.wanted)
+        self.totals.per_run(self.totals.machines_requested)
     }
 }
 
@@ -68,7 +68,7 @@ impl sim::parts::Merge for Measured {
 }
 
 pub(crate) fn has_machines(e: &Evidence) -> bool {
-    e.scenario.system.plane.back(Service::Launcher).is_some()
+    e.scenario.system.plane.recovers_at(Service::Launcher).is_some()
 }
 
 impl Experiment for Measured {
@@ -85,12 +85,12 @@ impl Experiment for Measured {
         let log = Log::default();
         let policy = Box::new(Recorder(answer(), Rc::clone(&log)));
         let totals = SystemRun::new(system, policy, seed).finish().totals();
-        let notable_orders = orders::describe(&log.borrow(), system.usual_spread > 0.0);
+        let notable_orders = orders::describe(&log.borrow(), system.utilisation_spread > 0.0);
         let peak = |of: fn(&Minute) -> f64| {
             let windows = totals.minutes.windows(PEAK_MINUTES);
             windows.map(|window| totals.mean(window, of)).fold(0.0, f64::max)
         };
-        let (peak_latency, peak_utilisation) = (peak(|m| m.local_time), peak(|m| m.busy));
+        let (peak_latency, peak_utilisation) = (peak(|m| m.local_latency), peak(|m| m.utilisation));
         Measured { totals, peak_latency, peak_utilisation, notable_orders, probes: Probes::default() }
     }
 
@@ -99,7 +99,7 @@ impl Experiment for Measured {
     }
 
     fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
-        self.probes = Probes::of(answer, Percent::of(system.usual));
+        self.probes = Probes::of(answer, Percent::of(system.utilisation));
     }
 
     /// Compares the answer with moving everyone at once.
@@ -147,14 +147,14 @@ impl Experiment for Measured {
             wanted => format!("up to {} more machines", fraction(wanted)),
         };
         let load = describe_overload(e).unwrap_or_else(|| {
-            let utilisation = fraction(e.totals.each(e.peak_utilisation));
+            let utilisation = fraction(e.totals.per_run(e.peak_utilisation));
             format!("utilisation averaged {utilisation} in the busiest {PEAK_MINUTES} minutes")
         });
         format!(
             "on average, your policy moved {} of the lost region's users in its first step, had {} moved over the \
              last ten minutes, and requested {machines}\n{load}",
             fraction(e.first_step()),
-            fraction(e.totals.lately(|m| m.moved))
+            fraction(e.totals.recent_mean(|m| m.moved))
         )
     }
 
@@ -166,7 +166,7 @@ impl Experiment for Measured {
             })
         };
         vec![
-            over_time(LATENCY_SIGNAL, |m| m.local_time, 1.0)
+            over_time(LATENCY_SIGNAL, |m| m.local_latency, 1.0)
                 .explaining(&["healthy_region_downtime", "healthy_region_latency"]),
             over_time(RESTORED_SIGNAL, |m| m.restored, 100.0).explaining(&["minutes_lost", "users_restored"]),
         ]
@@ -216,7 +216,7 @@ pub(crate) static HEALTHY_REGION_DOWNTIME: Metric<Measured, f64> = Metric {
         ask: "how high did utilisation get after your policy moved users, and what do users do when responses are \
               late?",
     },
-    measure: |e| e.totals.harmed(),
+    measure: |e| e.totals.healthy_region_downtime(),
     to_number: |value| value,
     unit: "min",
     format: |value, _| format_minutes(value),
@@ -231,7 +231,7 @@ pub(crate) static HEALTHY_REGION_LATENCY: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "what happens to latency as utilisation approaches 100%, and whose requests wait in that queue?",
     },
-    measure: |e| Time::from_ms_f64(e.totals.each(e.peak_latency)),
+    measure: |e| Time::from_ms_f64(e.totals.per_run(e.peak_latency)),
     to_number: Time::as_ms,
     unit: "ms",
     format: |value, _| figures::number(value.as_ms(), 0, "ms"),
@@ -247,7 +247,7 @@ pub(crate) static USERS_RESTORED: Metric<Measured, Percent> = Metric {
         ask: "what stops your policy from moving the last users, and how many machines would it take to fit them?",
     },
     // Rounding hides floating-point error, which would make one 100% look better than another.
-    measure: |e| Percent(libm::round(1e8 * e.totals.lately(|m| m.restored)) / 1e6),
+    measure: |e| Percent(libm::round(1e8 * e.totals.recent_mean(|m| m.restored)) / 1e6),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
@@ -277,7 +277,7 @@ pub(crate) static NEW_MACHINES: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "how many new machines does it take to serve every user, starting from this utilisation?",
     },
-    measure: |e| e.totals.paid(),
+    measure: |e| e.totals.paid_machines(),
     to_number: |value| value.0,
     unit: "%",
     format: |value, _| percentage(value),

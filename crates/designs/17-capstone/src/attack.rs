@@ -4,8 +4,8 @@
 mod diagnoses;
 
 use crate::comparison::{A, B, Pair};
-use crate::sizing::{Fault, on_the_table};
-use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals, not_current, until_well};
+use crate::sizing::{Fault, as_proposed};
+use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals, is_stale, time_to_recover};
 use crate::{FOLDER, trial};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, check_range, explain};
@@ -43,7 +43,7 @@ pub struct Cards {
 
 /// The SLO for both proposals: the share of reads that must succeed, and of scans that must be acknowledged, in every
 /// [`WINDOW`] from [`GRACE`] after the fault starts until it ends.
-pub const PROMISED: f64 = 0.95;
+pub const SLO: f64 = 0.95;
 /// How soon after the fault ends the views must have caught up.
 pub const CURRENT_AFTER: Time = secs(60);
 /// Time allowed for detecting a fault and reacting to it.
@@ -51,10 +51,10 @@ pub const GRACE: Time = secs(40);
 /// The length of a measurement window, in seconds.
 pub const WINDOW: usize = 10;
 /// A card is run at these multiples of its load.
-pub const PLAYED: [f64; 2] = [0.85, 1.25];
+pub const LOAD_FACTORS: [f64; 2] = [0.85, 1.25];
 
 /// How long a run continues after the fault. It must exceed [`CURRENT_AFTER`].
-const RUN_ON: Time = secs(80);
+const RUN_AFTER_FAULT: Time = secs(80);
 
 /// One proposal's results under a card at one load.
 #[derive(Clone, Copy, Debug)]
@@ -63,7 +63,7 @@ pub(crate) struct Results {
     pub(crate) read_success: f64,
     /// The fraction of scans acknowledged in the worst window.
     acknowledged: f64,
-    /// Seconds from the end of the fault until the views catch up, up to [`RUN_ON`].
+    /// Seconds from the end of the fault until the views catch up, up to [`RUN_AFTER_FAULT`].
     pub(crate) catch_up: f64,
 }
 
@@ -76,7 +76,7 @@ impl Results {
     /// highest. It is rounded so that it exceeds 100 exactly when the SLO is missed.
     fn allowance_used(&self) -> f64 {
         let failed = 1.0 - self.read_success.min(self.acknowledged);
-        let used = libm::round(100.0 * (failed / (1.0 - PROMISED)).max(self.catch_up / CURRENT_AFTER.as_secs()));
+        let used = libm::round(100.0 * (failed / (1.0 - SLO)).max(self.catch_up / CURRENT_AFTER.as_secs()));
         if self.meets_slo() {
             used.min(100.0)
         } else {
@@ -92,16 +92,16 @@ impl Results {
         ];
         let too_few = shares
             .into_iter()
-            .filter(|(share, _)| *share < PROMISED)
+            .filter(|(share, _)| *share < SLO)
             .map(|(share, what)| {
                 // Round down, so that a miss can't look equal to the limit.
                 let share = fraction(libm::floor(1e3 * share) / 1e3);
                 format!(
                     "{share} of {what} in the worst 10 s window (required: at least {:.0}%)",
-                    100.0 * PROMISED
+                    100.0 * SLO
                 )
             });
-        let (after, limit) = (RUN_ON.as_secs(), CURRENT_AFTER.as_secs());
+        let (after, limit) = (RUN_AFTER_FAULT.as_secs(), CURRENT_AFTER.as_secs());
         let too_late = (self.catch_up > limit).then(|| {
             if self.catch_up + 1.0 >= after {
                 format!(
@@ -122,7 +122,7 @@ impl Results {
 /// A card and its results.
 #[derive(Clone)]
 struct Outcome {
-    /// Both proposals, at each of the [`PLAYED`] loads.
+    /// Both proposals, at each of the [`LOAD_FACTORS`] loads.
     at: [[Results; 2]; 2],
     card: Card,
     against: Against,
@@ -170,7 +170,7 @@ impl AttackOutcome for Outcome {
     }
 
     fn run((card, against): (Card, Against)) -> Outcome {
-        let at = PLAYED.map(|factor| measure(&scaled(&card, factor)));
+        let at = LOAD_FACTORS.map(|factor| measure(&scaled(&card, factor)));
         Outcome { at, card, against }
     }
 
@@ -208,7 +208,7 @@ impl AttackOutcome for Outcome {
 
     fn observations(&self) -> Vec<Fact> {
         let mut facts = Vec::new();
-        for ((load, factor), both) in ["low", "high"].into_iter().zip(PLAYED).zip(&self.at) {
+        for ((load, factor), both) in ["low", "high"].into_iter().zip(LOAD_FACTORS).zip(&self.at) {
             for (names, results) in [A, B].iter().zip(both) {
                 let fact = |key: &str, label: &str, value, unit| {
                     let key = format!("{key}_{load}_{}", names.key);
@@ -251,9 +251,9 @@ pub(crate) fn scaled(card: &Card, factor: f64) -> Card {
 
 /// Both proposals under a card.
 pub(crate) fn scenarios(card: &Card) -> [Scenario; 2] {
-    on_the_table().map(|choice| {
+    as_proposed().map(|choice| {
         let s = Scenario::new(choice, card.fault, card.seconds);
-        Scenario { load: card.load.fraction(), end: s.until + RUN_ON, ..s }
+        Scenario { load: card.load.fraction(), end: s.until + RUN_AFTER_FAULT, ..s }
     })
 }
 
@@ -269,9 +269,9 @@ pub(crate) fn measure(card: &Card) -> [Results; 2] {
             windows.map(|window| share(&window).unwrap_or(1.0)).fold(1.0, f64::min)
         };
         Results {
-            read_success: worst(Slice::answered),
+            read_success: worst(Slice::read_success_rate),
             acknowledged: worst(Slice::acknowledged),
-            catch_up: until_well(&slices, s.until.as_secs(), not_current),
+            catch_up: time_to_recover(&slices, s.until.as_secs(), is_stale),
         }
     })
 }
@@ -287,7 +287,7 @@ pub(crate) fn replay(card: &Card, seed: u64) -> Replay {
     from_view(&pair.view(), pair.names(), pair.fact_names())
 }
 
-/// The index of the lower load in [`PLAYED`].
+/// The index of the lower load in [`LOAD_FACTORS`].
 const LOW: usize = 0;
 /// The index of the higher load.
 const HIGH: usize = 1;
@@ -322,7 +322,7 @@ impl Outcome {
 
     /// The card at the load that the verdict reports on.
     fn reported_card(&self) -> Card {
-        scaled(&self.card, PLAYED[self.reported_load()])
+        scaled(&self.card, LOAD_FACTORS[self.reported_load()])
     }
 
     /// Describes both proposals' results at that load.
@@ -334,6 +334,6 @@ impl Outcome {
                 format!("missed the SLO: {}", results.violations().join(", and "))
             }
         });
-        format!("at {}× your load, A {a}; B {b}", PLAYED[self.reported_load()])
+        format!("at {}× your load, A {a}; B {b}", LOAD_FACTORS[self.reported_load()])
     }
 }

@@ -1,8 +1,8 @@
 //! Step `calculate`: checks the formulas that derive a system's availability, latency and cost from its components.
 
 use crate::FOLDER;
-use crate::sizing::{Fault, on_the_table};
-use crate::system::{HIT, Scenario};
+use crate::sizing::{Fault, as_proposed};
+use crate::system::{HIT_LATENCY, Scenario};
 use crate::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use design_kit::units::{Bytes, Dollars, gb, tb};
@@ -121,7 +121,7 @@ static MOVING_IS_FREE: Mistake = Mistake {
     ask: "which item in the price list is charged when a reader gets a response?",
 };
 
-static A_BORDER_HAS_ONE_END: Mistake = Mistake {
+static ONE_END_IS_CHARGED: Mistake = Mistake {
     key: "a_border_has_one_end",
     assumes: "cross-zone traffic is charged only once",
     instead: "the sender and the receiver are both charged, and both are in your account",
@@ -270,11 +270,11 @@ pub fn of_misses(f: OfMisses) -> Formula {
     };
     let by_hand = |overall: f64, hits: f64| 100.0 * (1.0 - (100.0 - overall) / (100.0 - hits));
     // Put all of proposal A's simulated reads in one histogram, and find its p99 among the misses.
-    let t = pooled(&Scenario::new(on_the_table()[0], Fault::Nothing, 20), 1);
+    let t = pooled(&Scenario::new(as_proposed()[0], Fault::Nothing, 20), 1);
     let mut all = Latencies::new();
     all.merge(&t.misses);
     for _ in 0..t.hits as u64 {
-        all.record(HIT);
+        all.record(HIT_LATENCY);
     }
     let p99: Time = all.quantile(0.99);
     let simulated = 100.0 * (1.0 - t.misses.share_above(p99));
@@ -286,7 +286,7 @@ pub fn of_misses(f: OfMisses) -> Formula {
         case(
             "proposal A's p99 at peak load, compared with the simulator",
             99.0,
-            t.hit_share() * 100.0,
+            t.hit_rate() * 100.0,
             simulated,
             1.5,
         ),
@@ -303,7 +303,7 @@ pub fn traffic(f: Traffic) -> Formula {
         let expected = out + crossed(month.copies - 1.0) * end * 2.0;
         let mistakes = vec![
             (expected - out, &MOVING_IS_FREE),
-            (out + crossed(month.copies - 1.0) * end, &A_BORDER_HAS_ONE_END),
+            (out + crossed(month.copies - 1.0) * end, &ONE_END_IS_CHARGED),
             (out + crossed(month.copies) * end * 2.0, &EVERY_COPY_TRAVELS),
             (out + crossed(month.copies) * end, &ONE_END_AND_EVERY_COPY),
             (out + crossed(2.0) * end * 2.0, &ALWAYS_THREE_REPLICAS),

@@ -2,9 +2,9 @@
 
 use crate::misconceptions;
 use crate::settings::SETTINGS;
-use crate::sizing::{Choice, Fault, on_the_table};
+use crate::sizing::{Choice, Fault, as_proposed};
 use crate::system::Totals;
-use crate::trial::{READ_SUCCESS_RATE, tried};
+use crate::trial::{READ_SUCCESS_RATE, test_scenario};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
@@ -22,7 +22,7 @@ pub type Scenario = ChoiceScenario<Plan, Totals>;
 
 fn scenario(select: fn(Plan) -> Choice, key: &'static str, description: &'static str, fault: Fault) -> Scenario {
     // The learner's choice replaces this one before the run.
-    let system = tried(on_the_table()[0], fault);
+    let system = test_scenario(as_proposed()[0], fault);
     let spec = ScenarioSpec { key, description, knobs: "", system };
     let scenario = design_kit::trial::Scenario { spec, misconceptions: misconceptions::CHOOSE, select };
     ChoiceScenario { scenario, settings: SETTINGS }

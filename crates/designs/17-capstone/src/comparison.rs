@@ -1,7 +1,10 @@
 //! Presents two runs with the same load and fault, for the lab and for replays.
 
 use crate::sizing::Fault;
-use crate::system::{BEFORE, PartitionRun, Scenario, Slice, Totals, WELL, not_current, over_time, still, until_well};
+use crate::system::{
+    BEFORE, HEALTHY_SUCCESS_RATE, PartitionRun, Scenario, Slice, Totals, is_stale, is_still_unhealthy, over_time,
+    time_to_recover,
+};
 use design_kit::comparison::{ReportedPhase, SideNames, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;
@@ -43,13 +46,17 @@ impl Side {
         let percent = |key, label, fraction: f64, digits| Fact::new(key, label, fraction * 100.0, "%", digits);
 
         let Scenario { world, choice, from, until, end, .. } = &self.scenario;
-        let (read_p99, ack_p99) = (before.reads_within(0.99), before.scan_times.quantile(0.99));
-        let lag_p99 = before.ages.quantile(0.99);
-        let (success, acked) = (during.answered(), during.acknowledged());
+        let (read_p99, ack_p99) = (before.read_latency(0.99), before.ack_latencies.quantile(0.99));
+        let lag_p99 = before.visibility_lags.quantile(0.99);
+        let (success, acked) = (during.read_success_rate(), during.acknowledged());
         let mut facts = vec![
-            cost(count("month", "Monthly bill ($)", world.month(choice).0)),
-            cost(count("year", "Annual cost with downtime ($)", world.year(choice).0)),
-            cost(percent("busy", "Utilisation before the fault", before.busy(), 0)),
+            cost(count("month", "Monthly bill ($)", world.monthly_bill(choice).0)),
+            cost(count(
+                "year",
+                "Annual cost with downtime ($)",
+                world.annual_cost(choice).0,
+            )),
+            cost(percent("busy", "Utilisation before the fault", before.utilisation(), 0)),
             performance(latency("p99", "p99 read latency before the fault", read_p99)),
             performance(latency("scan_p99", "p99 ack latency before the fault", ack_p99)),
             performance(latency("age", "p99 visibility lag before the fault", lag_p99)),
@@ -58,20 +65,27 @@ impl Side {
         ];
         // Leave out what the run couldn't measure, because nothing succeeded or because it ended too early.
         if during.reads() < 1.0 || !during.none_answered() {
-            let p99 = during.reads_within(0.99);
+            let p99 = during.read_latency(0.99);
             facts.push(failure(latency("bad_p99", "p99 read latency during the fault", p99)));
         }
-        let utilisation = percent("bad_busy", "Utilisation during the fault", during.busy(), 0);
+        let utilisation = percent("bad_busy", "Utilisation during the fault", during.utilisation(), 0);
         facts.push(failure(utilisation));
-        if during.scans == 0 || !during.ages.is_empty() {
-            let (label, p99) = ("p99 visibility lag during the fault", during.ages.quantile(0.99));
+        if during.scans == 0 || !during.visibility_lags.is_empty() {
+            let (label, p99) = (
+                "p99 visibility lag during the fault",
+                during.visibility_lags.quantile(0.99),
+            );
             facts.push(failure(Fact::new("bad_age", label, p99.as_secs(), "s", 1)));
         }
-        let is_failing = |slice: &Slice| slice.answered().is_some_and(|rate| rate < WELL);
+        let is_failing = |slice: &Slice| {
+            slice
+                .read_success_rate()
+                .is_some_and(|rate| rate < HEALTHY_SUCCESS_RATE)
+        };
         facts.push(self.recovery(column, "unanswered", "Recovery time for reads", *from, is_failing));
         if *end >= *until + secs(10) {
             let label = "Time views stay stale after the fault";
-            facts.push(self.recovery(column, "old", label, *until, not_current));
+            facts.push(self.recovery(column, "old", label, *until, is_stale));
         }
         facts.push(failure(count("stranded", "Stranded scans", self.run.stranded())));
         facts
@@ -87,9 +101,9 @@ impl Side {
         is_unhealthy: fn(&Slice) -> bool,
     ) -> Fact {
         let slices = self.run.slices();
-        let seconds = until_well(slices, since.as_secs(), is_unhealthy);
+        let seconds = time_to_recover(slices, since.as_secs(), is_unhealthy);
         let fact = column.fact(Axis::Failure, Fact::new(key, label, seconds, "s", 0));
-        if still(slices, is_unhealthy) {
+        if is_still_unhealthy(slices, is_unhealthy) {
             Fact { label: format!("{label}, at least, {}", column.name), ..fact }.note("at least")
         } else {
             fact
@@ -133,7 +147,7 @@ impl Comparison for Pair {
                 "Read success rate",
                 "One line per proposal, showing the percentage of reads that succeeded in each 10 s window.",
                 ("read success rate", "%"),
-                |window| Some(100.0 * window.answered()?),
+                |window| Some(100.0 * window.read_success_rate()?),
             ),
             self.over_time(
                 "acknowledged",
@@ -150,7 +164,7 @@ impl Comparison for Pair {
                 "One line per proposal, showing the longest time from a scan's ack until a region's readers can see \
                  it.",
                 ("visibility lag", "s"),
-                Slice::oldest,
+                Slice::visibility_lag,
             ),
             Chart::new("bill", "Monthly bill, in thousands of dollars.", self.bill()),
         ];
@@ -203,7 +217,7 @@ impl Pair {
 
     fn bill(&self) -> Bars {
         let [(name_a, a), (name_b, b)] = self.sides.each_ref().map(|Side { names, scenario: s, .. }| {
-            let thousands = s.world.month(&s.choice).0 / 1e3;
+            let thousands = s.world.monthly_bill(&s.choice).0 / 1e3;
             (names.legend, thousands)
         });
         let (text_a, text_b) = (number(a, 0, ""), number(b, 0, ""));
@@ -222,15 +236,18 @@ impl Pair {
     }
 
     fn describe(&self, i: usize, t: &Totals) -> String {
-        let visibility = if t.ages.is_empty() {
+        let visibility = if t.visibility_lags.is_empty() {
             "made none of them visible".to_owned()
         } else {
-            format!("had a p99 visibility lag of {}", format_time(t.ages.quantile(0.99)))
+            format!(
+                "had a p99 visibility lag of {}",
+                format_time(t.visibility_lags.quantile(0.99))
+            )
         };
         format!(
             "{} served {} of reads, acknowledged {} of scans and {visibility}",
             self.sides[i].names.subject,
-            number(t.answered() * 100.0, 1, "%"),
+            number(t.read_success_rate() * 100.0, 1, "%"),
             number(t.acknowledged() * 100.0, 1, "%"),
         )
     }
@@ -249,24 +266,24 @@ impl Pair {
             if t.none_answered() {
                 "none succeeded".to_owned()
             } else {
-                time(t.reads_within(quantile))
+                time(t.read_latency(quantile))
             }
         };
         let mut rows = vec![
             row("reads per partition", &|t| number(t.reads(), 0, "")),
-            row("read success rate", &|t| percent(t.answered(), 1)),
-            row("cache hit rate", &|t| percent(t.hit_share(), 1)),
+            row("read success rate", &|t| percent(t.read_success_rate(), 1)),
+            row("cache hit rate", &|t| percent(t.hit_rate(), 1)),
             row("p50 latency of successful reads", &|t| latency(t, 0.5)),
             row("p99 latency of successful reads", &|t| latency(t, 0.99)),
             row("scans acknowledged", &|t| percent(t.acknowledged(), 1)),
             row("p99 visibility lag", &|t| {
-                if t.ages.is_empty() {
+                if t.visibility_lags.is_empty() {
                     "none visible".to_owned()
                 } else {
-                    time(t.ages.quantile(0.99))
+                    time(t.visibility_lags.quantile(0.99))
                 }
             }),
-            row("utilisation", &|t| percent(t.busy(), 0)),
+            row("utilisation", &|t| percent(t.utilisation(), 0)),
         ];
         let [a, b] = self.sides.each_ref().map(|s| &s.scenario);
         let mut add_cost = |what: &str, costs: [f64; 2]| {
@@ -276,7 +293,7 @@ impl Pair {
         for ((_, what, a), (.., b)) in a.world.bill(&a.choice).into_iter().zip(b.world.bill(&b.choice)) {
             add_cost(what, [a.0, b.0]);
         }
-        add_cost("total", [a, b].map(|s| s.world.month(&s.choice).0));
+        add_cost("total", [a, b].map(|s| s.world.monthly_bill(&s.choice).0));
         let [one, other] = self.sides.each_ref().map(|s| s.names.legend.to_owned());
         Table { caption: self.reported.caption.clone(), head: vec!["".into(), one, other], rows }
     }

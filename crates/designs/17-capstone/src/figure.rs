@@ -1,6 +1,6 @@
 //! The debrief's static figures, simulated with the same seed as the facts.
 
-use crate::sizing::{Choice, Fault, on_the_table};
+use crate::sizing::{Choice, Fault, as_proposed};
 use crate::system::{PartitionRun, Scenario, Slice, over_time};
 use design_kit::lab::SEED;
 use figures::{About, Drawing, TimeSeries};
@@ -20,7 +20,7 @@ pub fn figure(name: &str, _: f64) -> Option<Box<dyn Drawing>> {
 fn run(choice: Choice, fault: Fault, seconds: u64, apply_factor: f64) -> PartitionRun {
     let from = secs(60);
     let mut s = Scenario { from, until: from + secs(seconds), end: secs(600), ..Scenario::new(choice, fault, 0) };
-    s.world.apply *= apply_factor;
+    s.world.apply_rate *= apply_factor;
     PartitionRun::new(&s, SEED).finish()
 }
 
@@ -30,8 +30,8 @@ fn zone_outage() -> TimeSeries {
     static RUNS: OnceLock<[Vec<(f64, f64)>; 2]> = OnceLock::new();
     let runs = RUNS.get_or_init(|| {
         [1, 2].map(|cache_copies| {
-            let run = run(Choice { cache_copies, ..on_the_table()[0] }, Fault::Zone, 400, 1.0);
-            over_time(run.slices(), |window| Some(100.0 * window.answered()?))
+            let run = run(Choice { cache_copies, ..as_proposed()[0] }, Fault::Zone, 400, 1.0);
+            over_time(run.slices(), |window| Some(100.0 * window.read_success_rate()?))
         })
     });
     let about = About::new(
@@ -54,8 +54,8 @@ fn network_partition() -> TimeSeries {
     let runs = RUNS.get_or_init(|| {
         [1.0, 2.0].map(|apply_factor| {
             over_time(
-                run(on_the_table()[1], Fault::NetworkPartition, 60, apply_factor).slices(),
-                Slice::oldest,
+                run(as_proposed()[1], Fault::NetworkPartition, 60, apply_factor).slices(),
+                Slice::visibility_lag,
             )
         })
     });

@@ -7,7 +7,7 @@ use design_kit::lab::{KnobValues, LabSettings};
 use design_kit::replay::Replay;
 
 pub use crate::knobs::FAULT;
-pub use crate::system::measure::CURRENT;
+pub use crate::system::measure::MAX_FRESH_LAG;
 
 /// The scenario that the lab's knobs describe.
 pub fn lab_scenario(values: &KnobValues, proposal: Proposal) -> Scenario {

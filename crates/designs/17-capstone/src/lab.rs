@@ -50,15 +50,15 @@ pub(crate) fn scenario(values: &KnobValues, proposal: Proposal) -> Scenario {
     let fault = values.get(&knobs::FAULT);
     let world = World {
         reads: values.get(&knobs::READ_RATE),
-        hits: percent(values.get(&knobs::HIT_RATE)),
-        hot: values.get(&knobs::HOT_PARCELS) * 1e6,
-        operation: Time::from_ms_f64(values.get(&knobs::OPERATION_TIME)),
-        apply: values.get(&knobs::APPLY_RATE),
-        poll: Time::from_ms_f64(values.get(&knobs::POLL_INTERVAL)),
-        switch: Time::from_ms_f64(values.get(&knobs::FAILOVER_TIME) * 1e3),
-        login: percent(values.get(&knobs::LOGIN_SHARE)),
-        away: values.get(&knobs::REGION_DOWNTIME),
-        hour: Dollars(values.get(&knobs::DOWNTIME_COST)),
+        hit_rate: percent(values.get(&knobs::HIT_RATE)),
+        hot_parcels: values.get(&knobs::HOT_PARCELS) * 1e6,
+        operation_time: Time::from_ms_f64(values.get(&knobs::OPERATION_TIME)),
+        apply_rate: values.get(&knobs::APPLY_RATE),
+        poll_interval: Time::from_ms_f64(values.get(&knobs::POLL_INTERVAL)),
+        failover_time: Time::from_ms_f64(values.get(&knobs::FAILOVER_TIME) * 1e3),
+        login_share: percent(values.get(&knobs::LOGIN_SHARE)),
+        region_downtime_hours: values.get(&knobs::REGION_DOWNTIME),
+        downtime_cost_per_hour: Dollars(values.get(&knobs::DOWNTIME_COST)),
         ..World::default()
     };
     let choice = Choice {

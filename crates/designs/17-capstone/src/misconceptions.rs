@@ -29,18 +29,18 @@ fn fault(e: &Evidence) -> Fault {
 
 /// The smallest sizing of the chosen proposal that meets the brief, with two cache replicas.
 fn right_sized(e: &Evidence) -> Choice {
-    world(e).suited(choice(e).proposal)
+    world(e).smallest_sizing(choice(e).proposal)
 }
 
 /// The ratio of the chosen partitions to the fewest that meet the utilisation limit with the chosen caches.
 fn overprovisioning(e: &Evidence) -> f64 {
     let Choice { proposal, partitions, cache_copies } = *choice(e);
-    f64::from(partitions) / world(e).fewest(proposal, cache_copies)
+    f64::from(partitions) / world(e).min_partitions(proposal, cache_copies)
 }
 
 /// The load as a fraction of the surviving machines' capacity during a fault, with the chosen caches.
 fn load(e: &Evidence, fault: Fault) -> f64 {
-    world(e).busy(choice(e), fault)
+    world(e).utilisation(choice(e), fault)
 }
 
 /// The load during the outage that the proposal is designed to survive.
@@ -69,15 +69,15 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             *unmet == VISIBILITY_LAG
                 && e.scenario.key.starts_with("customs")
                 && choice(e).proposal == Proposal::Regions
-                && !e.ages.is_empty()
+                && !e.visibility_lags.is_empty()
         },
         assumes: "a scan can be read as soon as it is acknowledged",
         instead: |e| {
             format!(
                 "the log acknowledged each scan before readers could see it; the visibility lag was {} at p50 and {} \
                  at p99",
-                format_time(e.ages.quantile(0.5)),
-                format_time(e.ages.quantile(0.99))
+                format_time(e.visibility_lags.quantile(0.5)),
+                format_time(e.visibility_lags.quantile(0.99))
             )
         },
         ask: "which component has the scan when the depot gets its ack, and which one serves the officer's read?",
@@ -129,18 +129,18 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             let (world, choice) = (world(e), choice(e));
             *unmet == BILL
             && choice.cache_copies == 1
-            && world.month(&right_sized(e)).0 < 0.9 * world.month(choice).0
+            && world.monthly_bill(&right_sized(e)).0 < 0.9 * world.monthly_bill(choice).0
             // The machines could absorb a lost cache's reads, and aren't sized for much more than that.
             && load_in_planned_outage(e) <= SATURATED
             && overprovisioning(e) <= EXCESSIVE
         },
         assumes: "the store should be large enough to absorb every read from a lost cache",
         instead: |e| {
-            let ((world, choice), doubled) = ((world(e), choice(e)), right_sized(e));
+            let ((world, choice), resized) = ((world(e), choice(e)), right_sized(e));
             let (partitions, machines, more) = (
                 choice.partitions,
                 world.machines(choice),
-                world.caches(&doubled) - world.caches(choice),
+                world.caches(&resized) - world.caches(choice),
             );
             format!(
                 "your {partitions} partitions need {machines:.0} machines, while a second replica of every cache entry \

@@ -5,7 +5,7 @@ use crate::FOLDER;
 use crate::choose::Plan;
 use crate::knobs::FAULT_DURATION;
 use crate::lab::settings_for;
-use crate::sizing::{BUSY, Choice, Fault, Proposal, World};
+use crate::sizing::{Choice, Fault, Proposal, UTILISATION_LIMIT, World};
 use design_kit::format::fraction;
 use judge::report::{ObjectiveResult, RECORD_SERIES};
 use judge::verdict::{Kind, TestId, Verdict};
@@ -49,7 +49,14 @@ pub fn utilisation_limit(plan: fn() -> Plan) -> Report {
 fn result(key: &str, name: &str, choice: &Choice) -> ObjectiveResult {
     let value = utilisation(choice, choice.proposal.bought_for());
     let format = |percent| fraction(percent / 100.0);
-    let mut result = ObjectiveResult::exact(key, name, 100.0 * value, at_most(100.0 * BUSY), "%", format);
+    let mut result = ObjectiveResult::exact(
+        key,
+        name,
+        100.0 * value,
+        at_most(100.0 * UTILISATION_LIMIT),
+        "%",
+        format,
+    );
     result.met = meets_limit(value);
     result
 }
@@ -57,15 +64,15 @@ fn result(key: &str, name: &str, choice: &Choice) -> ObjectiveResult {
 /// A choice's utilisation during a fault, with warm caches.
 fn utilisation(choice: &Choice, fault: Fault) -> f64 {
     let warm = Choice { partitions: choice.partitions.max(1), cache_copies: 2, ..*choice };
-    World::default().busy(&warm, fault)
+    World::default().utilisation(&warm, fault)
 }
 
 /// The lowest steady-state utilisation that sizing for steady state and rounding up can explain.
-const SIZED_FOR_STEADY_STATE: f64 = BUSY * 0.95;
+const SIZED_FOR_STEADY_STATE: f64 = UTILISATION_LIMIT * 0.95;
 
 /// Whether a utilisation meets the limit, allowing for floating-point error.
 fn meets_limit(utilisation: f64) -> bool {
-    utilisation <= BUSY + 1e-9
+    utilisation <= UTILISATION_LIMIT + 1e-9
 }
 
 fn check(test: &TestId, plan: &Plan) -> Verdict {
@@ -88,7 +95,7 @@ fn check(test: &TestId, plan: &Plan) -> Verdict {
         choice.proposal.letter(),
         choice.partitions,
         fraction(utilisation(choice, fault)),
-        fraction(BUSY)
+        fraction(UTILISATION_LIMIT)
     );
     if meets_limit(steady) && steady >= SIZED_FOR_STEADY_STATE {
         v.kind = Kind::Belief;

@@ -1,6 +1,6 @@
 //! The settings of the choose step, and the alternatives that are tried when one of them may have caused a failure.
 
-use crate::sizing::{BUSY, Choice, Proposal, World};
+use crate::sizing::{Choice, Proposal, UTILISATION_LIMIT, World};
 use crate::system::Totals;
 use design_kit::trial::Setting;
 
@@ -18,8 +18,9 @@ pub(crate) static SETTINGS: &[Setting<Totals>] = &[
         blamed_by: &["every_machine_is_there", "a_cache_is_a_luxury", "more_is_safer"],
         alternatives: |old| {
             let world = World::default();
-            let with_warm_caches = world.suited(old.proposal).partitions;
-            let with_own_caches = libm::ceil(world.fewest(old.proposal, old.cache_copies) * BUSY / KEEPS_UP) as u32;
+            let with_warm_caches = world.smallest_sizing(old.proposal).partitions;
+            let with_own_caches =
+                libm::ceil(world.min_partitions(old.proposal, old.cache_copies) * UTILISATION_LIMIT / KEEPS_UP) as u32;
             let counts = [with_warm_caches, with_own_caches.max(with_warm_caches)];
             except(old, counts.map(|partitions| Choice { partitions, ..*old }))
         },

@@ -9,9 +9,11 @@ pub(crate) mod measure;
 mod reads;
 mod scans;
 
-pub use measure::{HIT, Slice, Totals, WELL, not_current, over_time, still, until_well};
+pub use measure::{
+    HEALTHY_SUCCESS_RATE, HIT_LATENCY, Slice, Totals, is_stale, is_still_unhealthy, over_time, time_to_recover,
+};
 
-use crate::sizing::{Choice, Fault, Proposal, SLOTS, World};
+use crate::sizing::{Choice, Fault, Proposal, WORKERS, World};
 use design_kit::Simulation;
 use measure::SLICE;
 use sim::parts::{Cache, Capacity, Phases, Pool, slice_at};
@@ -140,11 +142,11 @@ pub struct Partition {
 impl Partition {
     fn new(scenario: &Scenario, seed: u64) -> Partition {
         let choice = scenario.choice;
-        let hot = scenario.world.hot / f64::from(choice.partitions.max(1)) / choice.proposal.regions() as f64;
-        let own = Cache::warm(scenario.world.hits.fraction(), hot);
+        let hot = scenario.world.hot_parcels / f64::from(choice.partitions.max(1)) / choice.proposal.regions() as f64;
+        let own = Cache::warm(scenario.world.hit_rate.fraction(), hot);
         // A region caches its own readers' entries. With two replicas, it also caches the other region's.
         let others = Cache { lacks: if choice.cache_copies >= 2 { 0.0 } else { hot }, ..own };
-        let machine = Pool::new(Capacity { slots: SLOTS, queue: QUEUE_CAPACITY, discipline: Discipline::Fifo });
+        let machine = Pool::new(Capacity { slots: WORKERS, queue: QUEUE_CAPACITY, discipline: Discipline::Fifo });
         Partition {
             scenario: *scenario,
             phases: Phases(vec![WARM_UP, scenario.from, scenario.until, scenario.end]),
@@ -193,7 +195,7 @@ impl Partition {
         if self.scenario.fault != Fault::Region || home != 0 || at < self.scenario.from {
             return Some(home);
         }
-        if self.is_multi_region() && at >= self.scenario.from + self.scenario.world.switch {
+        if self.is_multi_region() && at >= self.scenario.from + self.scenario.world.failover_time {
             return Some(1);
         }
         (at >= self.scenario.until).then_some(home)
@@ -204,7 +206,7 @@ impl Partition {
     fn is_leaderless(&mut self, region: usize, at: Time, cx: &mut Cx<()>) -> bool {
         region == 0
             && self.is_active(Fault::Zone, at)
-            && at < self.scenario.from + self.scenario.world.elect
+            && at < self.scenario.from + self.scenario.world.election_time
             && cx.rng().chance(1.0 / 3.0)
     }
 
@@ -267,7 +269,7 @@ impl Node for Partition {
         cx.set_timer(COUNT, tag::COUNT);
         if self.is_multi_region() {
             // Poll at a random offset, so that polls don't line up with the fault.
-            let first = self.scenario.world.poll.scale(cx.rng().unit());
+            let first = self.scenario.world.poll_interval.scale(cx.rng().unit());
             cx.set_timer(first, tag::POLL);
         }
     }
@@ -335,7 +337,7 @@ impl PartitionRun {
         for (phase, t) in totals.iter_mut().enumerate().skip(BEFORE) {
             let start = node.phases.0[phase - 1];
             let live = (0..node.machines.len()).filter(|m| node.is_up(*m, start)).count();
-            t.room = node.phases.length(phase, self.now()) * (live * SLOTS) as u64;
+            t.worker_time_available = node.phases.length(phase, self.now()) * (live * WORKERS) as u64;
         }
         totals
     }

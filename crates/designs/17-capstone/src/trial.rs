@@ -4,7 +4,7 @@ use crate::FOLDER;
 use crate::comparison::{Pair, format_time};
 use crate::knobs::{FAULT_DURATION, LOAD};
 use crate::lab::settings_for;
-use crate::sizing::{Choice, Fault, Proposal, on_the_table};
+use crate::sizing::{Choice, Fault, Proposal, as_proposed};
 use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals};
 use design_kit::comparison::{ReportedPhase, SideNames};
 use design_kit::divergence::{Series, Signal, Worse};
@@ -24,8 +24,8 @@ pub type Evidence = design_kit::experiment::Evidence<Totals>;
 
 /// The monthly bill, as a percentage of the bill for B as proposed.
 fn relative_bill(e: &Evidence) -> Percent {
-    let ([_, b], Scenario { world, choice, .. }) = (on_the_table(), &e.scenario.system);
-    Percent::of(world.month(choice).0 / world.month(&b).0)
+    let ([_, b], Scenario { world, choice, .. }) = (as_proposed(), &e.scenario.system);
+    Percent::of(world.monthly_bill(choice).0 / world.monthly_bill(&b).0)
 }
 
 /// Whether the scenario has a fault.
@@ -36,11 +36,11 @@ pub(crate) fn has_fault(e: &Evidence) -> bool {
 /// The load as a fraction of the surviving machines' capacity during a fault, if the caches stay warm.
 pub(crate) fn warm_load(e: &Evidence, fault: Fault) -> f64 {
     let Scenario { world, choice, .. } = &e.scenario.system;
-    world.busy(&Choice { cache_copies: 2, ..*choice }, fault)
+    world.utilisation(&Choice { cache_copies: 2, ..*choice }, fault)
 }
 
 /// The peak-load scenario that tests a choice: 30 s without a fault, or two minutes with one.
-pub fn tried(choice: Choice, fault: Fault) -> Scenario {
+pub fn test_scenario(choice: Choice, fault: Fault) -> Scenario {
     let seconds = if fault == Fault::Nothing { 30 } else { 120 };
     Scenario::new(choice, fault, seconds)
 }
@@ -91,7 +91,7 @@ impl Experiment for Totals {
             caption: format!("Reads and scans that arrived in the measurement period, {description}"),
         };
         let yours = simulated(&scenario.system);
-        let [a, b] = on_the_table();
+        let [a, b] = as_proposed();
         let (legend, label, other) = match yours.choice.proposal {
             Proposal::Zones => ("B as proposed", "proposal B as proposed", b),
             Proposal::Regions => ("A as proposed", "proposal A as proposed", a),
@@ -139,7 +139,7 @@ impl Experiment for Totals {
         let reads = if e.none_answered() {
             "no reads succeeded".into()
         } else {
-            let (rate, p99) = (fraction(e.answered()), format_time(e.reads_within(0.99)));
+            let (rate, p99) = (fraction(e.read_success_rate()), format_time(e.read_latency(0.99)));
             format!("{rate} of reads succeeded, with a p99 latency of {p99}")
         };
         format!(
@@ -147,7 +147,7 @@ impl Experiment for Totals {
              acknowledged; {}{}",
             choice.proposal.letter(),
             choice.partitions,
-            world.month(choice),
+            world.monthly_bill(choice),
             fraction(e.acknowledged()),
             describe_load(e),
             election_note(e),
@@ -163,10 +163,10 @@ impl Experiment for Totals {
             })
         };
         vec![
-            over_time(READ_SIGNAL, Slice::answered).explaining(&["read_success_rate"]),
+            over_time(READ_SIGNAL, Slice::read_success_rate).explaining(&["read_success_rate"]),
             over_time(SCAN_SIGNAL, Slice::acknowledged).explaining(&["acknowledged"]),
             LATENCY_SIGNAL
-                .overall(e.reads_within(0.99).as_ms())
+                .overall(e.read_latency(0.99).as_ms())
                 .explaining(&["reads_p99"]),
         ]
     }
@@ -191,14 +191,14 @@ pub(crate) fn election_note(e: &Evidence) -> String {
     }
     format!(
         ". During the {:.0} s leader election, a third of the cache misses had no leader and failed",
-        world.elect.as_secs()
+        world.election_time.as_secs()
     )
 }
 
 /// Describes the calculated load in the busiest region, and how much of it is due to lost cache entries.
 fn describe_load(e: &Evidence) -> String {
     let Scenario { world, choice, fault, .. } = &e.scenario.system;
-    let (load, warm) = (world.busy(choice, *fault), warm_load(e, *fault));
+    let (load, warm) = (world.utilisation(choice, *fault), warm_load(e, *fault));
     let machines = match choice.proposal {
         Proposal::Zones => "the store",
         Proposal::Regions => "the busiest view",
@@ -259,10 +259,10 @@ pub(crate) static VISIBILITY_LAG: Metric<Totals, Time> = Metric {
         ask: "which steps does a scan go through between the depot's ack and a reader's screen?",
     },
     measure: |e| {
-        if e.accepted == 0 || e.ages.is_empty() {
+        if e.accepted == 0 || e.visibility_lags.is_empty() {
             NEVER
         } else {
-            e.ages.quantile(0.99)
+            e.visibility_lags.quantile(0.99)
         }
     },
     to_number: Time::as_ms,
@@ -279,7 +279,7 @@ pub(crate) static READ_SUCCESS_RATE: Metric<Totals, Percent> = Metric {
         success_share: true,
         ask: "which machines take over the failed machines' reads, how soon, and what is in their caches?",
     },
-    measure: |e| Percent::of(e.answered()),
+    measure: |e| Percent::of(e.read_success_rate()),
     to_number: |value| value.0,
     unit: "%",
     format: |value, _| percentage(value),
@@ -309,7 +309,7 @@ pub(crate) static READS_P99: Metric<Totals, Time> = Metric {
         success_share: false,
         ask: "which reads are the slowest 1%, and what are they waiting for?",
     },
-    measure: |e| if e.none_answered() { NEVER } else { e.reads_within(0.99) },
+    measure: |e| if e.none_answered() { NEVER } else { e.read_latency(0.99) },
     to_number: Time::as_ms,
     unit: "ms",
     format: |value, _| format_or_unbounded(value),

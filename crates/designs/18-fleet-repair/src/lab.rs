@@ -50,7 +50,7 @@ pub(crate) fn rules(built_in: BuiltIn, values: &KnobValues) -> Rules {
     let unguarded = Rules { grace: minutes(values.get(&knobs::GRACE) as u64), ..Rules::UNGUARDED };
     let proposal = Rules {
         per_hour: limit(60.0 * values.get(&knobs::RATE_LIMIT)),
-        at_once: limit(values.get(&knobs::CONCURRENCY_LIMIT)),
+        max_concurrent: limit(values.get(&knobs::CONCURRENCY_LIMIT)),
         stop_above: limit(values.get(&knobs::THRESHOLD)),
         counts_repairing: values.get(&knobs::COUNTS_REPAIRING),
         ..unguarded
@@ -58,7 +58,7 @@ pub(crate) fn rules(built_in: BuiltIn, values: &KnobValues) -> Rules {
     match built_in {
         BuiltIn::Proposal => proposal,
         BuiltIn::Unguarded => unguarded,
-        BuiltIn::Off => Rules { at_once: Some(0), ..unguarded },
+        BuiltIn::Off => Rules { max_concurrent: Some(0), ..unguarded },
         BuiltIn::RebootFirst => Rules { escalates: true, ..proposal },
         BuiltIn::Budgeted => Rules {
             escalates: true,

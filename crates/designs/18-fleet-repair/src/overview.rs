@@ -95,9 +95,9 @@ fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
         (knobs::PROBATION.name, has_budget),
         (
             knobs::AFFECTED_NODES.name,
-            incident.is_some_and(|fault| !fault.strikes_racks()),
+            incident.is_some_and(|fault| !fault.affects_racks()),
         ),
-        (knobs::AFFECTED_RACKS.name, incident.is_some_and(Fault::strikes_racks)),
+        (knobs::AFFECTED_RACKS.name, incident.is_some_and(Fault::affects_racks)),
         (knobs::SPREAD.name, incident.is_some()),
         (knobs::WORKS_FOR.name, incident == Some(Fault::BadUpdate)),
         (knobs::PARTITION_DURATION.name, incident == Some(Fault::Partitioned)),

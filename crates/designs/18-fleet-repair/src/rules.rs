@@ -14,7 +14,7 @@ pub(crate) struct Rules {
     /// The most repairs to start in an hour, spread evenly over its minutes.
     pub(crate) per_hour: Option<usize>,
     /// The most repairs to have in progress.
-    pub(crate) at_once: Option<usize>,
+    pub(crate) max_concurrent: Option<usize>,
     /// Starts nothing while more than this many nodes are failing.
     pub(crate) stop_above: Option<usize>,
     /// Whether that threshold also counts the nodes that are being repaired.
@@ -31,7 +31,7 @@ impl Rules {
         grace: minutes(5),
         escalates: false,
         per_hour: None,
-        at_once: None,
+        max_concurrent: None,
         stop_above: None,
         counts_repairing: false,
         budget: None,
@@ -64,7 +64,7 @@ impl Policy for Controller {
         let minute = in_minutes(now) as usize;
         let limits = [
             rules.per_hour.map(|rate| (minute + 1) * rate / 60 - minute * rate / 60),
-            rules.at_once.map(|limit| limit.saturating_sub(repairing)),
+            rules.max_concurrent.map(|limit| limit.saturating_sub(repairing)),
             rules.stop_above.and_then(|threshold| (alarms > threshold).then_some(0)),
         ];
         self.allowed = limits.into_iter().flatten().min().unwrap_or(fleet.len());

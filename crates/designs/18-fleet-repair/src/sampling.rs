@@ -51,7 +51,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     if system.incident != Some(Fault::Hung) || system.spread_over > Time::ZERO {
         return Err("the picture shows only nodes that hang together".into());
     }
-    if rules.per_hour.or(rules.stop_above).or(rules.budget).is_some() || rules.at_once == Some(0) {
+    if rules.per_hour.or(rules.stop_above).or(rules.budget).is_some() || rules.max_concurrent == Some(0) {
         return Err("the picture shows only a concurrency limit".into());
     }
     let mut run = SystemRun::new(&system, rules.controller(), SEED);
@@ -105,7 +105,7 @@ fn frames_of(run: &mut SystemRun, followed: &[usize], until: u64) -> Vec<Frame> 
 
 fn add_fleet(samples: &mut Samples, rules: &Rules, now: &Frame) {
     samples.flag("reboots_first", rules.escalates);
-    samples.whole("at_once", rules.at_once.unwrap_or_default() as f64);
+    samples.whole("at_once", rules.max_concurrent.unwrap_or_default() as f64);
     for (status, name) in STATUSES {
         samples.whole(name, now.statuses.iter().filter(|own| **own == status).count() as f64);
     }

@@ -36,7 +36,7 @@ fn system(values: &KnobValues) -> System {
         apply_rate: values.get(&knobs::APPLY_RATE),
         second_write_fails: values.get(&knobs::SECOND_WRITE_FAILS) / 1e6,
         fault: values.get(&knobs::FAULT),
-        fault_lasts: secs(values.get(&knobs::FAULT_DURATION) as u64),
+        fault_duration: secs(values.get(&knobs::FAULT_DURATION) as u64),
         rollback_after: (rollback_after > 0).then(|| minutes(rollback_after)),
         import_rate: values.get(&knobs::IMPORT_RATE),
         import_throttled: values.get(&knobs::THROTTLED),

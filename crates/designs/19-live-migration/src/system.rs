@@ -29,9 +29,9 @@ pub const RETRY_FOR: Time = secs(20);
 /// How many seconds replication lags when it has caught up.
 pub const NORMAL_LAG: f64 = 0.25;
 /// How long a step takes, unless it waits for something.
-pub const STEP_TAKES: Time = secs(1);
+pub const STEP_DURATION: Time = secs(1);
 /// How long a rolling deploy takes.
-pub const DEPLOY_TAKES: Time = minutes(10);
+pub const DEPLOY_DURATION: Time = minutes(10);
 /// The wait between the steps that follow a timeout and the next attempt.
 pub const BETWEEN_ATTEMPTS: Time = minutes(1);
 /// The most attempts at a cutover, or at a rollback.
@@ -82,7 +82,7 @@ pub struct System {
     /// What goes wrong, if anything.
     pub fault: Option<Fault>,
     /// How long a long transaction or a stall lasts.
-    pub fault_lasts: Time,
+    pub fault_duration: Time,
     /// How long after the cutover a rollback is ordered, if one is.
     pub rollback_after: Option<Time>,
     /// The rows imported per second, from the cutover until [`IMPORT_ROWS`] are in or a rollback is ordered.

@@ -268,16 +268,16 @@ fn the_replicated_log_matches_its_brief() {
     let s = replicated_log::system::System::default();
     let flush = replicated_log::system::FLUSH_EVERY;
     let times = [
-        ("patience", s.patience),
-        ("notices", s.notices),
-        ("drops", s.drops),
-        ("catches_up", s.catches_up),
+        ("patience", s.delivery_timeout),
+        ("notices", s.crash_detection),
+        ("drops", s.max_replica_lag),
+        ("catches_up", s.catch_up_time),
         ("flush", flush),
     ];
     gives(&replicated_log::DESIGN, &times.map(|(key, time)| (key, time.as_secs())));
     let others = [
         ("rate", s.rate),
-        ("copies", s.copies.as_ms()),
+        ("copies", s.replication_latency.as_ms()),
         ("replicas", s.settings.replicas.into()),
     ];
     gives(&replicated_log::DESIGN, &others);
@@ -289,14 +289,14 @@ fn a_flush_adds_the_latency_in_the_brief() {
     let [without, with] = [false, true].map(|flush| {
         let mut system = System { rate: 1.0, ..System::default() };
         system.settings.flush = flush;
-        SystemRun::new(&system, None, 1).finish().totals().times.mean()
+        SystemRun::new(&system, None, 1).finish().totals().ack_latencies.mean()
     });
     gives(&replicated_log::DESIGN, &[("flush_takes", (with - without).as_ms())]);
 }
 
 #[test]
 fn the_check_in_service_matches_its_brief() {
-    use sharded_check_ins::growth::{Choice, Course, Key, Service, Watch};
+    use sharded_check_ins::growth::{Choice, Key, Projection, Service, Watch};
     use sharded_check_ins::system::{Site, SiteRun};
     let (design, s) = (&sharded_check_ins::DESIGN, Service::default());
     // The lab has its own default for each of these.
@@ -304,34 +304,34 @@ fn the_check_in_service_matches_its_brief() {
         ("memory", "memory", s.memory),
         ("requests", "requests", s.requests),
         ("first_half", "first_half", s.first_half.0),
-        ("pages", "pages", s.pages),
-        ("disk", "disk", s.disk),
+        ("pages", "pages", s.pages_per_request),
+        ("disk", "disk", s.disk_iops),
         ("moved", "moved", s.moved.0),
-        ("pace", "pace", s.pace.0),
+        ("pace", "pace", s.migration_disk_share.0),
         ("days", "run_lasts", s.days),
     ] {
         gives(design, &[(key, value), (key, knob(design, name))]);
     }
 
     let alert_at = |usage: f64| Choice { key: Key::Range, watch: Watch::Fullest, at: percent(usage) };
-    let immediate = Course::of(&s, &alert_at(0.0));
+    let immediate = Projection::of(&s, &alert_at(0.0));
     let initial = immediate.at(0.0)[0].used;
-    let migrated_per_day = s.moved.fraction() * initial / immediate.lasts;
+    let migrated_per_day = s.moved.fraction() * initial / immediate.migration_days;
     // The daily average is a third of the peak.
     let record = 1e9 * s.growth() / (s.requests / 3.0 * 86_400.0);
     // Without a migration the disk is overloaded, so the slowest response takes almost the whole timeout.
     let overloaded = SiteRun::new(&Site { service: s, choice: alert_at(f64::INFINITY) }, 1).finish();
-    let slowest = overloaded.totals().all().times.quantile(1.0).as_secs();
+    let slowest = overloaded.totals().all().latencies.quantile(1.0).as_secs();
     let others = [
         ("begin", initial),
-        ("speed", migrated_per_day / s.pace.fraction()),
+        ("speed", migrated_per_day / s.migration_disk_share.fraction()),
         ("record", record),
         ("patience", (10.0 * slowest).round() / 10.0),
         ("alarm", knob(design, "at")),
     ];
     gives(design, &others);
     let per_page = (1e3 * givens(design)("page") / record).floor();
-    assert_eq!([s.per_page, knob(design, "per_page")], [per_page; 2]);
+    assert_eq!([s.records_per_page, knob(design, "per_page")], [per_page; 2]);
 }
 
 #[test]
@@ -353,7 +353,7 @@ fn the_rollouts_plans_and_faults_match_its_brief() {
         plan.next(&Observation { changed, ..Observation::default() }) != Next::UseLastGood
     });
     let tests = include_str!("../../../../exercises/15-data-rollout/tests/step3_operate.rs");
-    let frozen = Outcome { frozen: Some(Time::ZERO), ..Outcome::default() };
+    let frozen = Outcome { frozen_at: Some(Time::ZERO), ..Outcome::default() };
     let (s, noisy) = (System::default(), operate::good_change_on_a_noisy_day().spec.system);
     let fault = |scenario: operate::Scenario| scenario.spec.system.fault.unwrap();
     let simulated = [
@@ -364,12 +364,12 @@ fn the_rollouts_plans_and_faults_match_its_brief() {
         ("freeze", in_hours(frozen.frozen_for())),
         ("margin", knob(&DESIGN, "margin")),
         ("silent", f64::from(tolerated_down.unwrap())),
-        ("loads", s.slots as f64 / s.work.as_secs()),
+        ("loads", s.store_concurrency as f64 / s.mean_load_time.as_secs()),
         ("ramp", in_minutes(fault(operate::slow_leak()).ramp)),
         ("late", in_hours(operate::dormant_rows().spec.system.read_from)),
         ("odd", 100.0 * fault(operate::regional_fault()).fails),
-        ("restless", in_hours(noisy.spikes)),
-        ("restarts", in_hours(noisy.breaks)),
+        ("restless", in_hours(noisy.spike_interval)),
+        ("restarts", in_hours(noisy.unrelated_restart_interval)),
     ];
     gives(&DESIGN, &simulated);
 }
@@ -377,16 +377,20 @@ fn the_rollouts_plans_and_faults_match_its_brief() {
 #[test]
 fn the_regions_match_their_brief() {
     let s = region_loss::system::System::default();
-    let times = [("warms", s.warms), ("decides", s.decides), ("starts", s.starts)];
+    let times = [
+        ("warms", s.warm_up_time),
+        ("decides", s.decision_time),
+        ("starts", s.launch_time),
+    ];
     gives(
         &region_loss::DESIGN,
         &times.map(|(key, time)| (key, time.as_secs() / 60.0)),
     );
     let others = [
         ("regions", s.regions),
-        ("usual", 100.0 * s.usual),
-        ("cold", s.cold),
-        ("tries", s.tries),
+        ("usual", 100.0 * s.utilisation),
+        ("cold", s.cold_cache_load),
+        ("tries", s.attempts),
     ];
     gives(&region_loss::DESIGN, &others);
 }
@@ -397,56 +401,59 @@ fn the_regions_latencies_and_target_match_their_brief() {
     use region_loss::system::{System, SystemRun};
     // An hour after everyone has been moved, with no new machines.
     let [idle, overloaded] = [0.0, 1.0].map(|usual| {
-        let system = System { usual, ..System::default() };
+        let system = System { utilisation: usual, ..System::default() };
         let run = SystemRun::new(&system, Box::new(Rule::AtOnce(percent(0))), 1);
         run.finish().totals().minutes[60]
     });
     let zero = percent(0);
     let empty = Observation { since: Time::ZERO, moved: zero, busy: zero, usual: zero, machines: zero };
     let simulated = [
-        ("work", idle.local_time),
+        ("work", idle.local_latency),
         // Only one region's users have been moved.
-        ("distance", (idle.time - idle.local_time) * System::default().regions),
-        ("patience", overloaded.time / 1e3),
-        ("target", Rule::ByRoom(zero, 1.0).evacuate(&empty).moved.0),
+        (
+            "distance",
+            (idle.latency - idle.local_latency) * System::default().regions,
+        ),
+        ("patience", overloaded.latency / 1e3),
+        ("target", Rule::ByHeadroom(zero, 1.0).evacuate(&empty).moved.0),
     ];
     gives(&region_loss::DESIGN, &simulated);
 }
 
 #[test]
 fn the_capstone_matches_its_brief() {
-    use capstone::sizing::{BUSY, CACHE, CACHE_MEMORY, FRONT, SLOTS, World};
+    use capstone::sizing::{CACHE_CAPACITY, CACHE_MEMORY, FRONTEND_CAPACITY, UTILISATION_LIMIT, WORKERS, World};
     let (design, w) = (&capstone::DESIGN, World::default());
     // The lab has its own default for each of these.
     for (key, name, value) in [
         ("reads", "reads", w.reads),
-        ("hits", "hit_rate", w.hits.0),
-        ("hot", "hot", w.hot / 1e6),
-        ("operation", "operation", w.operation.as_ms()),
-        ("apply", "apply", w.apply),
-        ("switch", "switch", w.switch.as_secs()),
-        ("login", "login", w.login.0),
-        ("away", "away", w.away),
-        ("hour", "hour", w.hour.0),
+        ("hits", "hit_rate", w.hit_rate.0),
+        ("hot", "hot", w.hot_parcels / 1e6),
+        ("operation", "operation", w.operation_time.as_ms()),
+        ("apply", "apply", w.apply_rate),
+        ("switch", "switch", w.failover_time.as_secs()),
+        ("login", "login", w.login_share.0),
+        ("away", "away", w.region_downtime_hours),
+        ("hour", "hour", w.downtime_cost_per_hour.0),
     ] {
         gives(design, &[(key, value), (key, knob(design, name))]);
     }
     let others = [
-        ("days", w.days),
-        ("peak", w.peak),
+        ("days", w.history_days),
+        ("peak", w.peak_to_mean),
         ("scans", w.scans),
-        ("record", w.record.0),
-        ("answer", w.answer.0 / 1e3),
-        ("entry", w.entry.0 / 1e3),
-        ("front", FRONT),
-        ("cache", CACHE),
+        ("record", w.record_size.0),
+        ("answer", w.response_size.0 / 1e3),
+        ("entry", w.entry_size.0 / 1e3),
+        ("front", FRONTEND_CAPACITY),
+        ("cache", CACHE_CAPACITY),
         ("cache_memory", CACHE_MEMORY.as_gb()),
-        ("slots", SLOTS as f64),
-        ("busy", 100.0 * BUSY),
-        ("poll", w.poll.as_secs()),
+        ("slots", WORKERS as f64),
+        ("busy", 100.0 * UTILISATION_LIMIT),
+        ("poll", w.poll_interval.as_secs()),
         ("poll", knob(design, "poll") / 1e3),
-        ("link", w.link.as_ms()),
-        ("elect", w.elect.as_secs()),
+        ("link", w.link_latency.as_ms()),
+        ("elect", w.election_time.as_secs()),
     ];
     gives(design, &others);
 }

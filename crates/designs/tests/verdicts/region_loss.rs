@@ -14,10 +14,15 @@ const OBJECTIVES: [Expected<Measured>; 3] = [
         key: "healthy_region_downtime",
         unit: "min",
         bound: Bound::AtMost(0.5),
-        measure: |e| e.totals.harmed(),
+        measure: |e| e.totals.healthy_region_downtime(),
     },
     Expected { key: "minutes_lost", unit: "", bound: Bound::AtMost(18.0), measure: |e| e.totals.lost() },
-    Expected { key: "new_machines", unit: "%", bound: Bound::AtMost(45.0), measure: |e| e.totals.paid().0 },
+    Expected {
+        key: "new_machines",
+        unit: "%",
+        bound: Bound::AtMost(45.0),
+        measure: |e| e.totals.paid_machines().0,
+    },
 ];
 
 #[test]
@@ -35,7 +40,7 @@ fn policies() {
     let rules = prop_oneof![
         1 => machines().prop_map(Rule::AtOnce),
         1 => machines().prop_map(Rule::MachinesFirst),
-        3 => (machines(), 0.05..1.0).prop_map(|(machines, step)| Rule::ByRoom(machines, step)),
+        3 => (machines(), 0.05..1.0).prop_map(|(machines, step)| Rule::ByHeadroom(machines, step)),
     ];
     for_random(12, (scenarios, rules), |(scenario, rule)| {
         RULE.set(rule);

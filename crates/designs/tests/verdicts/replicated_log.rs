@@ -11,12 +11,17 @@ use proptest::prelude::*;
 use proptest::sample::select;
 
 const OBJECTIVES: [Expected<Measured>; 2] = [
-    Expected { key: "lost", unit: "", bound: Bound::AtMost(0.1), measure: |e| e.totals.each(Fate::Lost) },
+    Expected {
+        key: "lost",
+        unit: "",
+        bound: Bound::AtMost(0.1),
+        measure: |e| e.totals.per_run(Fate::Lost),
+    },
     Expected {
         key: "duplicated",
         unit: "",
         bound: Bound::AtMost(10.0),
-        measure: |e| e.totals.each(Fate::Doubled),
+        measure: |e| e.totals.per_run(Fate::Duplicated),
     },
 ];
 

@@ -1,7 +1,7 @@
 //! What the partition records, for the example of a failure. Brokers have the model's numbers, not the policy's.
 
 use super::Fate;
-use super::schedules::Blow;
+use super::schedules::ScheduledFault;
 use crate::policy::{Elect, Replica};
 use sim::Time;
 
@@ -11,7 +11,7 @@ pub enum Entry {
     /// A fault began, and erased these records from the broker's log.
     Failed {
         /// The fault, and the broker that it hit.
-        fault: Blow,
+        fault: ScheduledFault,
         /// The numbers of the records.
         erased: Vec<u32>,
     },

@@ -1,7 +1,7 @@
 //! The brokers, the set of in-sync replicas (ISR), the controller and the producer.
 
 use super::journal::Entry;
-use super::schedules::{Blow, What};
+use super::schedules::{FaultKind, ScheduledFault};
 use super::{FLUSH_EVERY, Fate, System, WRITES};
 use crate::policy::{Acks, Answer, Elect, Replica};
 use design_kit::journal;
@@ -28,9 +28,9 @@ struct Broker {
     /// The number of records that are on disk.
     flushed: usize,
     /// Whether its log is a prefix of the current leader's.
-    follows: bool,
+    matches_leader: bool,
     /// Its current fault, and when that started.
-    fault: Option<(What, Time)>,
+    fault: Option<(FaultKind, Time)>,
     in_sync: bool,
     eligible: bool,
     lost_power: bool,
@@ -40,14 +40,14 @@ struct Broker {
 
 impl Broker {
     fn is_up(&self) -> bool {
-        matches!(self.fault, None | Some((What::Hangs, _)))
+        matches!(self.fault, None | Some((FaultKind::Hangs, _)))
     }
 }
 
 struct Record {
     written: Time,
     /// Whether it was acknowledged, or `None` while the producer is still retrying.
-    settled: Option<bool>,
+    acknowledged: Option<bool>,
     /// Whether the current producer has sent it before.
     sent: bool,
 }
@@ -56,7 +56,7 @@ struct Record {
 pub struct Partition {
     system: System,
     policy: Answer,
-    gaps: Stream,
+    arrival_rng: Stream,
     brokers: Vec<Broker>,
     leader: Option<usize>,
     records: Vec<Record>,
@@ -67,16 +67,16 @@ pub struct Partition {
     /// While acknowledgements are being lost, the records that they were for.
     lost_acks: Option<Vec<u32>>,
     pub(super) leaders: Vec<(Time, Option<usize>)>,
-    pub(super) times: Latencies,
+    pub(super) ack_latencies: Latencies,
 }
 
 impl Partition {
     pub(super) fn new(system: &System, policy: Answer, seed: u64) -> Partition {
-        let broker = Broker { follows: true, in_sync: true, eligible: true, ..Broker::default() };
+        let broker = Broker { matches_leader: true, in_sync: true, eligible: true, ..Broker::default() };
         Partition {
             system: system.clone(),
             policy,
-            gaps: Stream::new(seed, u64::MAX),
+            arrival_rng: Stream::new(seed, u64::MAX),
             brokers: vec![broker; system.settings.replicas.clamp(1, 3) as usize],
             leader: Some(0),
             records: Vec::new(),
@@ -84,7 +84,7 @@ impl Partition {
             pending: VecDeque::new(),
             lost_acks: None,
             leaders: vec![(Time::ZERO, Some(0))],
-            times: Latencies::new(),
+            ack_latencies: Latencies::new(),
         }
     }
 
@@ -124,11 +124,11 @@ impl Partition {
         let last = self.live_leader().map(|leader| &self.brokers[leader]).or(longest);
         let counts = self.counts(last.map_or(&[], |b| &b.log));
         let fate = |(record, count): (&Record, u32)| {
-            let fate = match (record.settled?, count) {
-                (false, _) => Fate::Refused,
+            let fate = match (record.acknowledged?, count) {
+                (false, _) => Fate::TimedOut,
                 (true, 0) => Fate::Lost,
-                (true, 1) => Fate::Kept,
-                (true, _) => Fate::Doubled,
+                (true, 1) => Fate::Stored,
+                (true, _) => Fate::Duplicated,
             };
             Some((record.written, fate, count > 0))
         };
@@ -159,7 +159,7 @@ impl Partition {
         if settings.flush {
             *flushed = log.len();
         }
-        let latency = self.system.copies.scale(0.5 + cx.rng().unit());
+        let latency = self.system.replication_latency.scale(0.5 + cx.rng().unit());
         cx.set_timer(latency, log.len() as u64);
         self.acknowledge(cx.now());
     }
@@ -176,7 +176,7 @@ impl Partition {
         let Ok([own, Broker { log, .. }]) = self.brokers.get_disjoint_mut([follower, leader]) else {
             return;
         };
-        if !std::mem::replace(&mut own.follows, true) {
+        if !std::mem::replace(&mut own.matches_leader, true) {
             let shared = own.log.iter().zip(&*log).take_while(|(a, b)| a == b).count();
             journal::record(now, || Entry::Discarded {
                 broker: follower,
@@ -199,7 +199,7 @@ impl Partition {
         if self.live_leader().is_none() || self.pending.is_empty() || !self.accepts(in_sync, now) {
             return;
         }
-        let has = |b: &Broker| if b.follows { b.log.len() } else { 0 };
+        let has = |b: &Broker| if b.matches_leader { b.log.len() } else { 0 };
         let all = self.brokers.iter().filter(|b| b.in_sync).map(has).min().unwrap_or(0);
         let enough = if settings.acks == Acks::All { all } else { usize::MAX };
         while let Some((_, number)) = self.pending.pop_front_if(|(length, _)| *length <= enough) {
@@ -207,10 +207,10 @@ impl Partition {
             let record = &mut self.records[number as usize];
             if let Some(lost_acks) = &mut self.lost_acks {
                 lost_acks.push(number);
-            } else if record.settled.is_none() {
-                record.settled = Some(true);
+            } else if record.acknowledged.is_none() {
+                record.acknowledged = Some(true);
                 journal::record(now, move || Entry::Acknowledged { record: number });
-                self.times.record(
+                self.ack_latencies.record(
                     now - record.written
                         + PRODUCER_ROUND_TRIP
                         + if settings.flush { FLUSH_LATENCY } else { Time::ZERO },
@@ -236,23 +236,23 @@ impl Partition {
         let Some(leader) = leader else { return };
         let alone = !self.brokers[leader].in_sync;
         for (i, b) in self.brokers.iter_mut().enumerate() {
-            b.follows = i == leader;
-            b.in_sync = b.follows || b.in_sync && !alone;
+            b.matches_leader = i == leader;
+            b.in_sync = b.matches_leader || b.in_sync && !alone;
         }
         (self.brokers[leader].eligible, self.brokers[leader].lost_power) = (true, false);
     }
 
     /// Starts or ends a fault if that is due in this tick.
-    fn apply_fault(&mut self, Blow { broker, what, from, until }: Blow, now: Time) {
+    fn apply_fault(&mut self, ScheduledFault { broker, kind, from, until }: ScheduledFault, now: Time) {
         let due = |at: Time| at <= now && now < at + TICK;
-        match (what, self.brokers.get_mut(broker)) {
-            (What::AnswersLost, _) if due(from) => self.lost_acks = Some(Vec::new()),
-            (What::AnswersLost, _) if due(until) => {
+        match (kind, self.brokers.get_mut(broker)) {
+            (FaultKind::AcksLost, _) if due(from) => self.lost_acks = Some(Vec::new()),
+            (FaultKind::AcksLost, _) if due(until) => {
                 for record in self.lost_acks.take().into_iter().flatten().rev() {
                     self.unsent.push_front(record);
                 }
             }
-            (What::Restarts, _) if due(from) => {
+            (FaultKind::Restarts, _) if due(from) => {
                 // It can't know which of these are in the log, and the leader sees it as a new producer.
                 let first = self
                     .records
@@ -261,15 +261,15 @@ impl Partition {
                 self.unsent = (first as u32..self.records.len() as u32).collect();
             }
             (_, Some(b)) if due(from) => {
-                b.fault = Some((what, now));
-                b.lost_power |= what == What::LosesPower;
-                let kept = match what {
-                    What::LosesPower => b.flushed,
-                    What::Burns => 0,
+                b.fault = Some((kind, now));
+                b.lost_power |= kind == FaultKind::LosesPower;
+                let kept = match kind {
+                    FaultKind::LosesPower => b.flushed,
+                    FaultKind::Destroyed => 0,
                     _ => usize::MAX,
                 };
                 journal::record(now, || Entry::Failed {
-                    fault: Blow { broker, what, from, until },
+                    fault: ScheduledFault { broker, kind, from, until },
                     erased: b.log.get(kept..).unwrap_or_default().into(),
                 });
                 b.log.truncate(kept);
@@ -278,7 +278,7 @@ impl Partition {
                 b.fault = None;
                 journal::record(now, || Entry::Returned { broker });
                 // A restarted broker registers again, even if its crash was never detected.
-                if what != What::Hangs {
+                if kind != FaultKind::Hangs {
                     self.remove_broker(broker, now);
                 }
             }
@@ -293,7 +293,7 @@ impl Partition {
         for i in followers.chain(self.leader).collect::<Vec<_>>() {
             let (live_leader, b) = (self.live_leader(), &mut self.brokers[i]);
             // The machines take turns to flush, starting 10 s into the run.
-            if b.fault.is_none_or(|(what, _)| what != What::LosesPower)
+            if b.fault.is_none_or(|(kind, _)| kind != FaultKind::LosesPower)
                 && now.as_ns() % FLUSH_EVERY.as_ns() == (FLUSH_EVERY / 3 * ((i as u64 + 1) % 3)).as_ns()
             {
                 b.flushed = b.log.len();
@@ -301,11 +301,13 @@ impl Partition {
             b.catching_up =
                 (b.fault.is_none() && !b.in_sync && live_leader.is_some()).then(|| b.catching_up.unwrap_or(now));
             match (b.fault, b.catching_up.zip(live_leader)) {
-                (Some((What::Hangs, since)), _) if now >= since + self.system.drops => self.remove_broker(i, now),
-                (Some((what, since)), _) if what != What::Hangs && now >= since + self.system.notices => {
+                (Some((FaultKind::Hangs, since)), _) if now >= since + self.system.max_replica_lag => {
                     self.remove_broker(i, now)
                 }
-                (None, Some((since, leader))) if now >= since + self.system.catches_up => {
+                (Some((kind, since)), _) if kind != FaultKind::Hangs && now >= since + self.system.crash_detection => {
+                    self.remove_broker(i, now)
+                }
+                (None, Some((since, leader))) if now >= since + self.system.catch_up_time => {
                     (b.in_sync, b.eligible, b.lost_power) = (true, true, false);
                     self.replicate(i, leader, usize::MAX, now);
                 }
@@ -336,9 +338,9 @@ impl Partition {
         let Partition { records, unsent, pending, system, .. } = self;
         let mut expire = |number: u32| {
             let record = &mut records[number as usize];
-            let expired = record.written + system.patience <= now;
+            let expired = record.written + system.delivery_timeout <= now;
             if expired {
-                record.settled.get_or_insert(false);
+                record.acknowledged.get_or_insert(false);
             }
             expired
         };
@@ -347,7 +349,7 @@ impl Partition {
     }
 
     fn next_record(&mut self, cx: &mut Cx<()>) {
-        let gap = self.gaps.exponential(secs(1).scale(1.0 / self.system.rate));
+        let gap = self.arrival_rng.exponential(secs(1).scale(1.0 / self.system.rate));
         if cx.now() + gap < WRITES {
             cx.set_timer(gap, WRITE);
         }
@@ -370,17 +372,18 @@ impl Node for Partition {
         match tag {
             WRITE => {
                 self.unsent.push_back(self.records.len() as u32);
-                self.records.push(Record { written: now, settled: None, sent: false });
+                self.records
+                    .push(Record { written: now, acknowledged: None, sent: false });
                 self.next_record(cx);
                 self.send(cx);
             }
             CONTROL => {
-                (0..self.system.blows.len()).for_each(|i| self.apply_fault(self.system.blows[i], now));
+                (0..self.system.faults.len()).for_each(|i| self.apply_fault(self.system.faults[i], now));
                 self.control(now);
                 self.expire_records(now);
                 self.send(cx);
                 self.acknowledge(now);
-                if now <= WRITES + self.system.patience {
+                if now <= WRITES + self.system.delivery_timeout {
                     cx.set_timer(TICK, CONTROL);
                 }
             }

@@ -1,12 +1,12 @@
 //! The faults, and the lab's twelve fault schedules.
 
-use What::{AnswersLost, Burns, Crashes, Hangs, LosesPower, Restarts};
+use FaultKind::{AcksLost, Crashes, Destroyed, Hangs, LosesPower, Restarts};
 use design_kit::lab::ChoiceOption;
 use sim::{Time, secs};
 
 /// A kind of fault, in a broker or in the producer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum What {
+pub enum FaultKind {
     /// The broker's process crashes. The machine keeps its page cache.
     Crashes,
     /// The broker appears healthy but stops replicating.
@@ -14,78 +14,78 @@ pub enum What {
     /// The machine loses any records that were not yet on disk.
     LosesPower,
     /// The broker and its disk are destroyed.
-    Burns,
+    Destroyed,
     /// The leader's acknowledgements do not reach the producer.
-    AnswersLost,
+    AcksLost,
     /// The producer restarts, and resends the last 2 s of records.
     Restarts,
 }
 
 /// One fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Blow {
+pub struct ScheduledFault {
     /// The broker's index. Broker 0 is the initial leader.
     pub broker: usize,
     /// The kind of fault.
-    pub what: What,
+    pub kind: FaultKind,
     /// When it begins.
     pub from: Time,
     /// When it ends.
     pub until: Time,
 }
 
-const fn fault(broker: usize, what: What, from: u64, until: u64) -> Blow {
-    Blow { broker, what, from: secs(from), until: secs(until) }
+const fn fault(broker: usize, kind: FaultKind, from: u64, until: u64) -> ScheduledFault {
+    ScheduledFault { broker, kind, from: secs(from), until: secs(until) }
 }
 
 /// A time in seconds that is after the end of every run.
 const NEVER: u64 = 1_000;
 
-const FOLLOWER_CRASH: &[Blow] = &[fault(1, Crashes, 20, 80)];
-const LEADER_CRASH: &[Blow] = &[fault(0, Crashes, 20, 80)];
-const HUNG_FOLLOWER: &[Blow] = &[fault(1, Hangs, 20, 80)];
-const BOTH_FOLLOWERS_CRASH: &[Blow] = &[fault(1, Crashes, 20, 80), fault(2, Crashes, 20, 80)];
-const LAST_BROKER_CRASH: &[Blow] = &[
+const FOLLOWER_CRASH: &[ScheduledFault] = &[fault(1, Crashes, 20, 80)];
+const LEADER_CRASH: &[ScheduledFault] = &[fault(0, Crashes, 20, 80)];
+const HUNG_FOLLOWER: &[ScheduledFault] = &[fault(1, Hangs, 20, 80)];
+const BOTH_FOLLOWERS_CRASH: &[ScheduledFault] = &[fault(1, Crashes, 20, 80), fault(2, Crashes, 20, 80)];
+const LAST_BROKER_CRASH: &[ScheduledFault] = &[
     fault(1, Crashes, 20, 70),
     fault(2, Crashes, 20, 70),
     fault(0, Crashes, 60, 110),
 ];
-const LAST_BROKER_DESTROYED: &[Blow] = &[
+const LAST_BROKER_DESTROYED: &[ScheduledFault] = &[
     fault(1, Crashes, 20, 70),
     fault(2, Crashes, 20, 70),
-    fault(0, Burns, 60, NEVER),
+    fault(0, Destroyed, 60, NEVER),
 ];
-const LAST_BROKER_POWER_CUT: &[Blow] = &[
+const LAST_BROKER_POWER_CUT: &[ScheduledFault] = &[
     fault(1, Crashes, 20, 60),
     fault(2, Crashes, 20, 60),
     fault(0, LosesPower, 35, 40),
 ];
-const STAGGERED_CRASHES: &[Blow] = &[
+const STAGGERED_CRASHES: &[ScheduledFault] = &[
     fault(1, Crashes, 20, 70),
     fault(2, Crashes, 45, 80),
     fault(0, Crashes, 60, 130),
 ];
-const TWO_BROKERS_DESTROYED: &[Blow] = &[
+const TWO_BROKERS_DESTROYED: &[ScheduledFault] = &[
     fault(1, Hangs, 20, 70),
-    fault(0, Burns, 70, NEVER),
-    fault(2, Burns, 70, NEVER),
+    fault(0, Destroyed, 70, NEVER),
+    fault(2, Destroyed, 70, NEVER),
 ];
-const POWER_CUT: &[Blow] = &[
+const POWER_CUT: &[ScheduledFault] = &[
     fault(0, LosesPower, 35, 50),
     fault(1, LosesPower, 35, 52),
     fault(2, LosesPower, 35, 54),
 ];
-const LOST_ACKS: &[Blow] = &[fault(0, AnswersLost, 20, 25)];
-const PRODUCER_RESTART: &[Blow] = &[fault(0, Restarts, 20, 20)];
+const LOST_ACKS: &[ScheduledFault] = &[fault(0, AcksLost, 20, 25)];
+const PRODUCER_RESTART: &[ScheduledFault] = &[fault(0, Restarts, 20, 20)];
 
 /// Only in the exercise: the one complete replica is the last to come back.
-pub(crate) const STAGGERED_CRASHES_AND_POWER_CUT: &[Blow] = &[
+pub(crate) const STAGGERED_CRASHES_AND_POWER_CUT: &[ScheduledFault] = &[
     fault(1, Crashes, 20, 70),
     fault(2, Crashes, 45, 130),
     fault(0, LosesPower, 60, 65),
 ];
 /// Only in the operate step's claim: one broker comes back a minute after the others.
-pub(crate) const POWER_CUT_WITH_SLOW_BROKER: &[Blow] = &[
+pub(crate) const POWER_CUT_WITH_SLOW_BROKER: &[ScheduledFault] = &[
     fault(0, LosesPower, 35, 50),
     fault(1, LosesPower, 35, 50),
     fault(2, LosesPower, 35, 110),
@@ -110,7 +110,7 @@ pub(crate) enum Schedule {
 }
 
 impl Schedule {
-    pub(crate) const fn faults(self) -> &'static [Blow] {
+    pub(crate) const fn faults(self) -> &'static [ScheduledFault] {
         match self {
             Self::NoFaults => &[],
             Self::FollowerCrash => FOLLOWER_CRASH,

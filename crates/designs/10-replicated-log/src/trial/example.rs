@@ -11,7 +11,7 @@ use design_kit::format::grouped;
 use sim::Time;
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
-use story::Teller;
+use story::Narrator;
 
 type Journal = [(Time, Entry)];
 
@@ -28,20 +28,20 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
         records.map(|(record, (written, ..))| (record, *written)).collect()
     };
     let scenario = &run.evidence.scenario;
-    let teller = Teller { journal: &journal, numbers: variation::numbering(run.seed) };
+    let narrator = Narrator { journal: &journal, numbers: variation::numbering(run.seed) };
 
     if *run.unmet == LOST {
         let lost = with_fate(Fate::Lost);
         let record = avoidable_loss(&journal, &lost, run.misconception == Some("one_copy_is_a_copy"))?;
         let title = format!("Record {} was acknowledged, and then lost", grouped(record.into()));
-        let draft = Draft::story(title, teller.loss(record, *end)?).among(lost.len(), "records");
+        let draft = Draft::story(title, narrator.loss(record, *end)?).among(lost.len(), "records");
         // The worksheet asks what these schedules lose.
         let is_spoiler = ["last-burns", "power", "one-by-one"].contains(&scenario.key);
         Some(if is_spoiler { draft.spoiler() } else { draft })
     } else if *run.unmet == TIMED_OUT {
-        let timed_out = with_fate(Fate::Refused);
+        let timed_out = with_fate(Fate::TimedOut);
         let (record, written) = avoidable_timeout(&journal, &timed_out, &scenario.system)?;
-        let story = teller.timeout(record, written, scenario.system.patience);
+        let story = narrator.timeout(record, written, scenario.system.delivery_timeout);
         Some(
             Draft::story(format!("Record {} timed out", grouped(record.into())), story)
                 .among(timed_out.len(), "records"),
@@ -94,7 +94,7 @@ pub fn avoidable_timeout(journal: &Journal, timed_out: &[(u32, Time)], system: &
     let needless = journal.iter().filter(|(_, entry)| is_needless_wait(entry));
     let ticks = Vec::from_iter(needless.map(|(at, _)| tick(*at)).collect::<BTreeSet<u64>>());
     let ticks_before = |at: Time| ticks.partition_point(|needless| *needless < tick(at));
-    let waited = |written: Time| ticks_before(written + system.patience) - ticks_before(written);
+    let waited = |written: Time| ticks_before(written + system.delivery_timeout) - ticks_before(written);
     let victims = timed_out.iter().copied().filter(|(_, written)| waited(*written) > 0);
     victims.min_by_key(|(_, written)| Reverse(waited(*written)))
 }

@@ -51,15 +51,15 @@ pub(crate) fn series(e: &Evidence) -> Vec<Series> {
     };
     let mut series = vec![
         share(LOST_SHARE, Fate::Lost).explaining(&["lost"]),
-        share(TIMED_OUT_SHARE, Fate::Refused).explaining(&["timed_out"]),
-        share(DUPLICATED_SHARE, Fate::Doubled).explaining(&["duplicated"]),
+        share(TIMED_OUT_SHARE, Fate::TimedOut).explaining(&["timed_out"]),
+        share(DUPLICATED_SHARE, Fate::Duplicated).explaining(&["duplicated"]),
     ];
     // Only settings can change the latency, or lose too few records to show in a window.
     if e.probes.is_none() {
-        series.push(LOST_COUNT.overall(e.totals.each(Fate::Lost)).explaining(&["lost"]));
+        series.push(LOST_COUNT.overall(e.totals.per_run(Fate::Lost)).explaining(&["lost"]));
         series.push(
             LATENCY
-                .overall(e.totals.times.quantile(0.5).as_ms())
+                .overall(e.totals.ack_latencies.quantile(0.5).as_ms())
                 .explaining(&["median"]),
         );
     }
@@ -79,7 +79,7 @@ pub(crate) fn summary(e: &Evidence) -> String {
 /// The effects of the settings that explain the outcomes.
 fn describe_settings(e: &Evidence) -> Vec<String> {
     let settings = settings(e);
-    let any = |fate| e.totals.each(fate) > 0.0;
+    let any = |fate| e.totals.per_run(fate) > 0.0;
     let is_replicated = settings.replicas > 1;
     let effects = [
         (
@@ -87,7 +87,7 @@ fn describe_settings(e: &Evidence) -> Vec<String> {
             "the leader rejected every write, because `min_in_sync` is larger than `replicas`",
         ),
         (
-            !is_replicated && (any(Fate::Lost) || any(Fate::Refused)),
+            !is_replicated && (any(Fate::Lost) || any(Fate::TimedOut)),
             "there was no other replica to take over from the leader",
         ),
         (
@@ -95,12 +95,12 @@ fn describe_settings(e: &Evidence) -> Vec<String> {
             "the leader acknowledged each record before any follower had it",
         ),
         (
-            any(Fate::Doubled),
+            any(Fate::Duplicated),
             "the leader stored retries as new records, because it recognises them only with both `idempotent` and \
              `Acks::All`",
         ),
         (
-            settings.flush && e.scenario.system.blows.is_empty(),
+            settings.flush && e.scenario.system.faults.is_empty(),
             "every acknowledgement waited for a flush to disk",
         ),
     ];

@@ -43,7 +43,7 @@ impl Harm {
         matches!(self, Harm::PaidForTwoOrders | Harm::LeftWithNoOrder)
     }
 
-    fn befell(self, victim: &[History]) -> bool {
+    fn affects(self, victim: &[History]) -> bool {
         let mut endings = victim.iter().map(|history| history.ending);
         match self {
             Harm::ChargedTwice | Harm::PaidForTwoOrders => endings.map(|ending| ending.charges).sum::<u32>() > 1,
@@ -81,7 +81,7 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
         };
         victims.entry(id).or_default().push(history);
     }
-    victims.retain(|_, victim| harm.befell(victim));
+    victims.retain(|_, victim| harm.affects(victim));
 
     let setup = run.evidence.scenario.system.for_seed(run.seed);
     let (victim, story) = victims

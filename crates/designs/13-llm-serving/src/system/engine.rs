@@ -40,7 +40,7 @@ pub struct Running {
 #[derive(Clone, Copy)]
 pub struct Steps {
     pub count: u64,
-    pub each: Time,
+    pub step_duration: Time,
 }
 
 /// What a replica holds at one moment.
@@ -106,7 +106,7 @@ impl Engine {
     pub fn begin(&mut self, now: Time) -> Option<Steps> {
         self.admit(now).or_else(|| {
             let remaining = self.batch.last()?.last_step - self.steps_done;
-            Some(Steps { count: remaining.min(MAX_MERGED_STEPS), each: self.step_time(0) })
+            Some(Steps { count: remaining.min(MAX_MERGED_STEPS), step_duration: self.step_time(0) })
         })
     }
 
@@ -133,17 +133,19 @@ impl Engine {
         }
         self.queue.pop_front();
         let prompt = self.setup.prefix_tokens + QUESTION_TOKENS;
-        let each = self.step_time(if hit { QUESTION_TOKENS } else { prompt });
+        let step_duration = self.step_time(if hit { QUESTION_TOKENS } else { prompt });
         journal::record(now, || Entry::Started {
-            ttft: now + each - request.arrived,
+            ttft: now + step_duration - request.arrived,
             is_hit: hit,
         });
         self.context_tokens += prompt;
         let last_step = self.steps_done + request.output_tokens;
         let position = self.batch.partition_point(|running| running.last_step > last_step);
-        self.batch
-            .insert(position, Running { request, hit, first_token: now + each, last_step });
-        Some(Steps { count: 1, each })
+        self.batch.insert(
+            position,
+            Running { request, hit, first_token: now + step_duration, last_step },
+        );
+        Some(Steps { count: 1, step_duration })
     }
 
     /// Arithmetic overlaps with reading the weights, so only the slower of the two counts.

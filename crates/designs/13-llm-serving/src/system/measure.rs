@@ -3,7 +3,7 @@
 use super::engine::{Request, Running};
 use super::journal::Entry;
 use crate::policy::Replica;
-use crate::rules::has_room;
+use crate::rules::has_headroom;
 use crate::setup::{Setup, TTFT_LIMIT};
 use design_kit::journal;
 use sim::parts::ratio;
@@ -100,7 +100,7 @@ impl Decisions {
         let warm_load = replicas.iter().filter(|r| r.has_prefix).map(|r| r.in_flight).min();
         let Some(chosen) = chosen else {
             self.rejected_without_queues += u64::from(replicas.iter().all(|r| r.queued == 0));
-            self.rejected_avoidably += u64::from(has_room(replicas));
+            self.rejected_avoidably += u64::from(has_headroom(replicas));
             return;
         };
         self.behind_a_queue += u64::from(chosen.queued > 0);

@@ -108,11 +108,11 @@ impl Server {
         let Some(InProgress { since, steps, timer }) = &mut self.in_progress else {
             return self.step(fleet, cx);
         };
-        let started = (cx.now() - *since).as_ns() / steps.each.as_ns() + 1;
+        let started = (cx.now() - *since).as_ns() / steps.step_duration.as_ns() + 1;
         if started < steps.count {
             steps.count = started;
             cx.cancel(*timer);
-            *timer = cx.set_timer(*since + steps.each * started - cx.now(), 0);
+            *timer = cx.set_timer(*since + steps.step_duration * started - cx.now(), 0);
         }
     }
 
@@ -127,7 +127,7 @@ impl Server {
         let since = cx.now();
         let next = engine.begin(since);
         self.in_progress =
-            next.map(|steps| InProgress { since, steps, timer: cx.set_timer(steps.each * steps.count, 0) });
+            next.map(|steps| InProgress { since, steps, timer: cx.set_timer(steps.step_duration * steps.count, 0) });
     }
 
     fn crash(&mut self, fleet: &mut Fleet) {

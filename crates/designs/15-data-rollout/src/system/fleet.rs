@@ -32,25 +32,23 @@ enum State {
 struct Machine {
     state: State,
     /// Whether it has the change.
-    new: bool,
+    updated: bool,
     /// Whether it is down because of the change.
-    hit: bool,
-    /// Whether the kill switch fails to work on it.
-    stuck: bool,
+    crashed_by_change: bool,
+    ignores_kill_switch: bool,
     /// The number of restarts so far.
     start: u32,
     /// When it went down because of the change.
-    crashed: Time,
+    crashed_at: Time,
     /// How long after the fault's onset it crashes.
     delay: Time,
 }
 
 /// Time between the first and the last machine that a change crashes.
-const SPREAD: Time = secs(10);
+const CRASH_SPREAD: Time = secs(10);
 /// How long a machine stays down for an unrelated reason.
-const REPAIR: Time = minutes(10);
-/// The duration of an error spike.
-const SPIKE: Time = minutes(10);
+const UNRELATED_DOWNTIME: Time = minutes(10);
+const SPIKE_DURATION: Time = minutes(10);
 /// The error rate that a spike adds on every machine.
 const SPIKE_ERRORS: f64 = 0.02;
 /// Above this error rate, the fleet counts as unhealthy.
@@ -69,7 +67,7 @@ const START: u64 = 3;
 const LOAD_TIMEOUT: u64 = 4;
 const ROLLBACK_DONE: u64 = 5;
 const ON_CALL: u64 = 6;
-const BREAK: u64 = 7;
+const UNRELATED_RESTART: u64 = 7;
 const REPAIR_DONE: u64 = 8;
 
 const fn tag(kind: u64, machine: usize, start: u32) -> u64 {
@@ -92,12 +90,11 @@ pub struct Fleet {
     policy: Box<dyn Policy>,
     machines: Vec<Machine>,
     seed: u64,
-    /// The random stream for restart jitter.
-    random: Stream,
+    jitter_rng: Stream,
     /// The start of each fleet-wide error spike.
     spikes: Vec<Time>,
     /// The time and machine of each unrelated restart, with the next one last.
-    breaks: Vec<(Time, usize)>,
+    unrelated_restarts: Vec<(Time, usize)>,
     /// The index of the current stage. It equals the number of stages once the rollout is complete.
     stage: usize,
     stage_began: Time,
@@ -111,10 +108,10 @@ pub struct Fleet {
     down_by_change: u32,
     reads: f64,
     /// Machines that are waiting for manual repair.
-    queue: Vec<usize>,
+    repair_queue: Vec<usize>,
     repairing: bool,
     /// The time up to which harm has been accumulated.
-    counted: Time,
+    harm_counted_until: Time,
     pub(super) outcome: Outcome,
 }
 
@@ -123,21 +120,21 @@ impl Fleet {
         let mut random = Stream::new(seed, MACHINE_STREAM);
         let machine = |_| Machine {
             state: State::Up,
-            new: false,
-            hit: false,
-            stuck: !random.chance(system.switch_works),
+            updated: false,
+            crashed_by_change: false,
+            ignores_kill_switch: !random.chance(system.kill_switch_coverage),
             start: 0,
-            crashed: Time::ZERO,
-            delay: SPREAD.scale(random.unit()),
+            crashed_at: Time::ZERO,
+            delay: CRASH_SPREAD.scale(random.unit()),
         };
         let machines: Vec<Machine> = (0..system.machines).map(machine).collect();
         let mut background = Stream::new(seed, BACKGROUND_STREAM);
-        let every = system.breaks / u64::from(system.machines);
-        let mut breaks = poisson_events(&mut background, every, system.end, |at, random| {
+        let every = system.unrelated_restart_interval / u64::from(system.machines);
+        let mut unrelated_restarts = poisson_events(&mut background, every, system.end, |at, random| {
             (at, random.below(0, machines.len() as u64) as usize)
         });
-        breaks.reverse();
-        let spikes = match system.spikes {
+        unrelated_restarts.reverse();
+        let spikes = match system.spike_interval {
             Time::ZERO => Vec::new(),
             every => poisson_events(&mut background, every, system.end, |at, _| at),
         };
@@ -147,9 +144,9 @@ impl Fleet {
             policy,
             machines,
             seed,
-            random,
+            jitter_rng: random,
             spikes,
-            breaks,
+            unrelated_restarts,
             stage: 0,
             stage_began: Time::ZERO,
             policy_active: true,
@@ -158,9 +155,9 @@ impl Fleet {
             exposed: 0,
             down_by_change: 0,
             reads: 0.0,
-            queue: Vec::new(),
+            repair_queue: Vec::new(),
             repairing: false,
-            counted: Time::ZERO,
+            harm_counted_until: Time::ZERO,
             outcome: Outcome::default(),
         }
     }
@@ -175,8 +172,8 @@ impl Fleet {
     pub(crate) fn look_of(&self, machine: usize, now: Time) -> Look {
         let stage = self.stage_of(machine);
         match self.machines[machine] {
-            Machine { hit: true, .. } => Look::Down,
-            Machine { new: false, .. } => Look::Healthy,
+            Machine { crashed_by_change: true, .. } => Look::Down,
+            Machine { updated: false, .. } => Look::Healthy,
             _ if now < self.read(stage) => Look::Incomplete,
             _ if self.fails(stage, System::region(machine), now) > 0.0 => Look::Down,
             _ => Look::Busy,
@@ -219,19 +216,19 @@ impl Fleet {
 
     /// Accumulates harm and exposure up to `now`.
     fn accumulate_to(&mut self, now: Time) {
-        let span = now - self.counted;
+        let span = now - self.harm_counted_until;
         if span == Time::ZERO {
             return;
         }
-        let failing = self.failing(self.counted + span / 2);
-        self.counted = now;
+        let failing = self.failing(self.harm_counted_until + span / 2);
+        self.harm_counted_until = now;
         self.outcome.harm += failing * span.as_secs() / 60.0;
         self.outcome.exposure += self.share() * span.as_secs() / 3_600.0;
         if failing > 0.0 {
-            self.outcome.hit.get_or_insert(now);
+            self.outcome.first_failure.get_or_insert(now);
         }
         if failing > UNHEALTHY {
-            self.outcome.ill = Some(now);
+            self.outcome.last_unhealthy = Some(now);
         }
     }
 
@@ -239,14 +236,17 @@ impl Fleet {
         let now = cx.now();
         let failing = self.failing(now);
         self.outcome.minutes.push(Minute { exposed: self.share(), failing });
-        if failing >= self.system.notices && self.outcome.called.is_none() && self.outcome.frozen.is_none() {
-            self.outcome.called = Some(now);
-            cx.set_timer(self.system.person, tag(ON_CALL, 0, 0));
+        if failing >= self.system.paging_threshold
+            && self.outcome.paged_at.is_none()
+            && self.outcome.frozen_at.is_none()
+        {
+            self.outcome.paged_at = Some(now);
+            cx.set_timer(self.system.on_call_response_time, tag(ON_CALL, 0, 0));
         }
         if now >= self.system.end {
             journal::record(now, || Entry::Ended {
                 minutes: self.outcome.minutes.clone(),
-                spikes: self.spikes.iter().map(|from| *from..*from + SPIKE).collect(),
+                spikes: self.spikes.iter().map(|from| *from..*from + SPIKE_DURATION).collect(),
             });
             cx.stop();
         } else {
@@ -261,7 +261,7 @@ impl Fleet {
         self.deployed_at[self.stage] = now;
         // The machines of earlier stages already have it.
         for machine in self.exposed as usize..self.system.reach(self.stage) {
-            self.machines[machine].new = true;
+            self.machines[machine].updated = true;
             self.exposed += 1;
             if self.machines[machine].state == State::Up {
                 *self.running_peers(machine) += 1;
@@ -274,7 +274,7 @@ impl Fleet {
         }
         self.outcome.reach = self.outcome.reach.max(self.share());
         if self.stage >= self.system.stages.len() {
-            self.outcome.done = Some(now);
+            self.outcome.completed_at = Some(now);
             self.policy_active = false;
         }
     }
@@ -294,7 +294,7 @@ impl Fleet {
 
     fn crash(&mut self, machine: usize, now: Time) {
         let m = self.machines[machine];
-        if m.new && m.state == State::Up {
+        if m.updated && m.state == State::Up {
             *self.running_peers(machine) -= 1;
             self.goes_down(machine, now);
         }
@@ -303,18 +303,18 @@ impl Fleet {
     /// Records that the change has crashed a machine.
     fn goes_down(&mut self, machine: usize, now: Time) {
         let m = &mut self.machines[machine];
-        (m.state, m.hit, m.crashed) = (State::Looping, true, now);
+        (m.state, m.crashed_by_change, m.crashed_at) = (State::Looping, true, now);
         self.down_by_change += 1;
-        self.outcome.most_down = self.outcome.most_down.max(self.down_by_change);
-        self.outcome.hit.get_or_insert(now);
+        self.outcome.peak_down = self.outcome.peak_down.max(self.down_by_change);
+        self.outcome.first_failure.get_or_insert(now);
     }
 
     /// Removes the change from a machine.
     fn drop_change(&mut self, machine: usize) {
-        if !self.machines[machine].new {
+        if !self.machines[machine].updated {
             return;
         }
-        self.machines[machine].new = false;
+        self.machines[machine].updated = false;
         self.exposed -= 1;
         if self.machines[machine].state == State::Up {
             *self.running_peers(machine) -= 1;
@@ -325,7 +325,7 @@ impl Fleet {
         if !self.policy_active {
             return;
         }
-        cx.set_timer(self.system.look, tag(CHECK, 0, 0));
+        cx.set_timer(self.system.check_interval, tag(CHECK, 0, 0));
         let observation = self.observe(cx.now());
         let next = self.policy.next(&observation);
         journal::record(cx.now(), || Entry::Checked(observation, next));
@@ -337,7 +337,7 @@ impl Fleet {
             }
             Next::Rollback => {
                 self.stop(cx.now(), true);
-                cx.set_timer(self.system.rollback, tag(ROLLBACK_DONE, 0, 0));
+                cx.set_timer(self.system.rollback_time, tag(ROLLBACK_DONE, 0, 0));
             }
             Next::UseLastGood => {
                 self.stop(cx.now(), true);
@@ -350,19 +350,22 @@ impl Fleet {
         self.policy_active = false;
         if self.outcome.stopped.is_none() {
             self.outcome.stopped = Some(now);
-            self.outcome.by_policy = by_policy;
+            self.outcome.stopped_by_policy = by_policy;
         }
     }
 
     fn observe(&mut self, now: Time) -> Observation {
         let system = &self.system;
         // Each check has its own random stream.
-        let mut stream = Stream::new(self.seed, CHECK_STREAMS + now.as_ns() / system.look.as_ns());
-        let spike = self.spikes.iter().any(|from| (*from..*from + SPIKE).contains(&now));
+        let mut stream = Stream::new(self.seed, CHECK_STREAMS + now.as_ns() / system.check_interval.as_ns());
+        let spike = self
+            .spikes
+            .iter()
+            .any(|from| (*from..*from + SPIKE_DURATION).contains(&now));
         let usual = system.errors + if spike { SPIKE_ERRORS } else { 0.0 };
         let (mut regions, mut changed, mut unchanged) = ([Group::default(); 5], Group::default(), Group::default());
         for (i, m) in self.machines.iter().enumerate() {
-            let group = if m.new {
+            let group = if m.updated {
                 &mut regions[System::region(i)]
             } else {
                 &mut unchanged
@@ -377,14 +380,19 @@ impl Fleet {
                 failing += f64::from(up[i]) * (usual + self.fails(stage, i, now)).min(1.0);
             }
             let up = region.machines - region.down;
-            region.errors = errors(&mut stream, system.sample, up, failing / f64::from(up.max(1)));
+            region.errors = errors(&mut stream, system.sample_size, up, failing / f64::from(up.max(1)));
             failed += region.errors.fraction() * f64::from(up);
             changed.machines += region.machines;
             changed.down += region.down;
         }
         changed.errors = Percent::of(failed / f64::from((changed.machines - changed.down).max(1)));
-        unchanged.errors = errors(&mut stream, system.sample, unchanged.machines - unchanged.down, usual);
-        let read_for = now - system.read_from.max(now - system.look).min(now);
+        unchanged.errors = errors(
+            &mut stream,
+            system.sample_size,
+            unchanged.machines - unchanged.down,
+            usual,
+        );
+        let read_for = now - system.read_from.max(now - system.check_interval).min(now);
         let reading = f64::from(changed.machines - changed.down);
         self.reads += poisson(&mut stream, system.reads * reading * read_for.as_secs() / 3_600.0);
         Observation {
@@ -399,24 +407,24 @@ impl Fleet {
         }
     }
 
-    fn next_break(&mut self, cx: &mut Cx<Load>) {
-        if let Some((at, _)) = self.breaks.last() {
-            cx.set_timer(*at - cx.now(), tag(BREAK, 0, 0));
+    fn schedule_unrelated_restart(&mut self, cx: &mut Cx<Load>) {
+        if let Some((at, _)) = self.unrelated_restarts.last() {
+            cx.set_timer(*at - cx.now(), tag(UNRELATED_RESTART, 0, 0));
         }
     }
 
     /// Takes a machine down for an unrelated reason.
-    fn breaks_down(&mut self, cx: &mut Cx<Load>) {
-        if let Some((_, machine)) = self.breaks.pop()
+    fn restart_for_unrelated_reason(&mut self, cx: &mut Cx<Load>) {
+        if let Some((_, machine)) = self.unrelated_restarts.pop()
             && self.machines[machine].state == State::Up
         {
-            if self.machines[machine].new {
+            if self.machines[machine].updated {
                 *self.running_peers(machine) -= 1;
             }
             self.machines[machine].state = State::Broken;
-            cx.set_timer(REPAIR, tag(START, machine, 0));
+            cx.set_timer(UNRELATED_DOWNTIME, tag(START, machine, 0));
         }
-        self.next_break(cx);
+        self.schedule_unrelated_restart(cx);
     }
 }
 
@@ -426,8 +434,8 @@ impl Node for Fleet {
     fn start(&mut self, cx: &mut Cx<Load>) {
         self.deploy(cx);
         self.minute(cx);
-        cx.set_timer(self.system.look, tag(CHECK, 0, 0));
-        self.next_break(cx);
+        cx.set_timer(self.system.check_interval, tag(CHECK, 0, 0));
+        self.schedule_unrelated_restart(cx);
     }
 
     fn message(&mut self, _: Id, load: Load, cx: &mut Cx<Load>) {
@@ -446,7 +454,7 @@ impl Node for Fleet {
             LOAD_TIMEOUT => self.load_timed_out(machine, start, cx),
             ROLLBACK_DONE => self.finish_rollback(cx),
             ON_CALL => self.respond_to_page(cx),
-            BREAK => self.breaks_down(cx),
+            UNRELATED_RESTART => self.restart_for_unrelated_reason(cx),
             REPAIR_DONE => self.finish_repair(cx),
             _ => unreachable!("a timer of an unknown kind"),
         }
@@ -456,13 +464,13 @@ impl Node for Fleet {
     fn look(&self, now: Time) -> NodeView {
         let member = |(i, m): (usize, &Machine)| {
             let health = match m.state {
-                State::Up if m.new && self.fails(self.stage_of(i), System::region(i), now) > UNHEALTHY => {
+                State::Up if m.updated && self.fails(self.stage_of(i), System::region(i), now) > UNHEALTHY => {
                     Health::Failing
                 }
                 State::Up => Health::Well,
                 _ => Health::Silent,
             };
-            (usize::from(m.new), health)
+            (usize::from(m.updated), health)
         };
         let members = self.machines.iter().enumerate().map(member).collect();
         NodeView { kind: "machine", doing: "with the change", members, ..NodeView::of::<Fleet>() }

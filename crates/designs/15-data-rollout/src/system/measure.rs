@@ -23,50 +23,50 @@ pub struct Outcome {
     /// The share of the fleet with the change, integrated over time, in fleet-hours.
     pub exposure: f64,
     /// When the change had reached every machine.
-    pub done: Option<Time>,
+    pub completed_at: Option<Time>,
     /// When the policy or the on-call engineer stopped the change.
     pub stopped: Option<Time>,
     /// Whether the policy stopped it, rather than the on-call engineer.
-    pub by_policy: bool,
+    pub stopped_by_policy: bool,
     /// When the kill switch was activated.
-    pub frozen: Option<Time>,
+    pub frozen_at: Option<Time>,
     /// When the on-call engineer was paged.
-    pub called: Option<Time>,
+    pub paged_at: Option<Time>,
     /// When the first machine failed because of the change.
-    pub hit: Option<Time>,
+    pub first_failure: Option<Time>,
     /// The last time at which more than 1% of the fleet's requests failed because of the change.
-    pub ill: Option<Time>,
+    pub last_unhealthy: Option<Time>,
     /// Largest share of the fleet that had the change, 0 to 1.
     pub reach: f64,
     /// Machines that were repaired by hand.
-    pub by_hand: u32,
+    pub manual_repairs: u32,
     /// Loads requested by machines that the change had crashed.
     pub loads: u32,
     /// Crashed machines that recovered.
-    pub back: u32,
+    pub recovered: u32,
     /// The peak number of machines that were down because of the change.
-    pub most_down: u32,
+    pub peak_down: u32,
 }
 
 impl Outcome {
     /// How long the fleet accepted no new data. The kill switch freezes data for 8 hours.
     pub fn frozen_for(&self) -> Time {
-        if self.frozen.is_some() { hours(8) } else { Time::ZERO }
+        if self.frozen_at.is_some() { hours(8) } else { Time::ZERO }
     }
 
     /// Whether the policy activated the kill switch, rather than the on-call engineer.
     pub(crate) fn frozen_by_policy(&self) -> bool {
-        self.frozen.is_some() && self.by_policy && self.frozen == self.stopped
+        self.frozen_at.is_some() && self.stopped_by_policy && self.frozen_at == self.stopped
     }
 
     /// Whether the kill switch was activated although the change crashed no machine.
     pub(crate) fn frozen_without_crash(&self) -> bool {
-        self.frozen.is_some() && self.most_down == 0
+        self.frozen_at.is_some() && self.peak_down == 0
     }
 
     /// The time from the stop until at most 1% of requests failed. It is zero if the error rate never exceeded 1%.
     pub fn recovery(&self) -> Time {
-        match (self.stopped, self.ill) {
+        match (self.stopped, self.last_unhealthy) {
             (Some(stopped), Some(ill)) => ill - stopped.min(ill),
             _ => Time::ZERO,
         }
@@ -99,7 +99,7 @@ impl Totals {
 
     /// Share of the runs in which the policy stopped the change.
     pub fn stopped(&self) -> Percent {
-        Percent::of(self.share(|run| run.stopped.is_some() && run.by_policy))
+        Percent::of(self.share(|run| run.stopped.is_some() && run.stopped_by_policy))
     }
 
     /// The mean of each run's peak share of the fleet with the change.
@@ -113,8 +113,8 @@ impl Totals {
     }
 
     /// The mean rollout time. A rollout that never completes counts as taking until `end`.
-    pub fn done(&self, end: Time) -> Time {
-        let seconds = self.mean(|run| run.done.unwrap_or(end).as_secs());
+    pub fn rollout_time(&self, end: Time) -> Time {
+        let seconds = self.mean(|run| run.completed_at.unwrap_or(end).as_secs());
         Time::from_ms_f64(1_000.0 * seconds)
     }
 }

@@ -9,17 +9,17 @@ use sim::{Arrival, Cx, Discipline, Id, Node, Time};
 /// The store.
 pub struct Store {
     pool: Pool<Load>,
-    work: Time,
+    mean_load_time: Time,
 }
 
 impl Store {
     pub(super) fn new(system: &System) -> Store {
-        let capacity = Capacity { slots: system.slots, queue: usize::MAX, discipline: Discipline::Fifo };
-        Store { pool: Pool::new(capacity), work: system.work }
+        let capacity = Capacity { slots: system.store_concurrency, queue: usize::MAX, discipline: Discipline::Fifo };
+        Store { pool: Pool::new(capacity), mean_load_time: system.mean_load_time }
     }
 
     fn begin(&mut self, load: Load, cx: &mut Cx<Load>) {
-        let work = cx.rng().exponential(self.work);
+        let work = cx.rng().exponential(self.mean_load_time);
         cx.set_timer(work, self.pool.serve(load));
     }
 }

@@ -20,23 +20,27 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
             "your policy activated the kill switch",
         ),
         (
-            usually(|run| run.done.is_some()),
+            usually(|run| run.completed_at.is_some()),
             "your policy sent a bad change to every machine",
         ),
-        (usually(|run| !run.by_policy), "your policy did not stop a bad change"),
         (
-            e.by_hand() > 0.0 && usually(|run| run.frozen.is_none()),
+            usually(|run| !run.stopped_by_policy),
+            "your policy did not stop a bad change",
+        ),
+        (
+            e.manual_repairs() > 0.0 && usually(|run| run.frozen_at.is_none()),
             "your policy rolled back a change that had crashed machines",
         ),
         (
-            usually(|run| run.hit.is_some()),
+            usually(|run| run.first_failure.is_some()),
             "your policy let a bad change fail requests before stopping it",
         ),
     ])
 }
 
 pub(super) fn fails_without_fault(e: &Evidence, unmet: &Objective) -> bool {
-    let froze_first = |run: &Outcome| run.frozen_by_policy() && run.hit.is_none_or(|hit| run.frozen < Some(hit));
+    let froze_first =
+        |run: &Outcome| run.frozen_by_policy() && run.first_failure.is_none_or(|hit| run.frozen_at < Some(hit));
     is_about_freeze(unmet) && e.totals.runs.iter().all(froze_first)
 }
 

@@ -53,14 +53,14 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
     };
     let draft = Draft::story(failure.title, story::tell(&rollout, outcome, &system, failure));
     // The worksheet asks how much harm a leak and dormant rows cause once every machine has them.
-    let is_everywhere = outcome.done.is_some() && system.fault.is_some_and(|fault| fault.region.is_none());
+    let is_everywhere = outcome.completed_at.is_some() && system.fault.is_some_and(|fault| fault.region.is_none());
     Some(if is_everywhere { draft.spoiler() } else { draft })
 }
 
 /// What a bad change cost.
 fn damage(run: &FailedRun<'_, Measured>, rollout: &Rollout, outcome: &Outcome, system: &System) -> Option<Failure> {
     if *run.unmet == DATA_FREEZE || *run.unmet == AVOIDABLE_FREEZE {
-        let crashes = if outcome.most_down == 0 {
+        let crashes = if outcome.peak_down == 0 {
             "; the change has crashed no machine"
         } else {
             ""
@@ -69,7 +69,7 @@ fn damage(run: &FailedRun<'_, Measured>, rollout: &Rollout, outcome: &Outcome, s
             "the fleet accepts no new data for {}{crashes}",
             duration(outcome.frozen_for())
         );
-        return Some(Failure { title: "The kill switch froze all data", at: outcome.frozen?, text });
+        return Some(Failure { title: "The kill switch froze all data", at: outcome.frozen_at?, text });
     }
     let last_failing = rollout.minutes.iter().rposition(|minute| minute.failing > 0.0)?;
     let at = minutes(last_failing as u64 + 1).min(system.end);
@@ -80,7 +80,7 @@ fn damage(run: &FailedRun<'_, Measured>, rollout: &Rollout, outcome: &Outcome, s
     };
     let limit = run.limit;
     if *run.unmet == MANUAL_REPAIRS {
-        let repairs = number(outcome.by_hand.into(), 0, "manual repairs");
+        let repairs = number(outcome.manual_repairs.into(), 0, "manual repairs");
         let text = format!("{ending} after {repairs}; the limit is {limit}");
         return Some(Failure { title: "Machines needed manual repair", at, text });
     }
@@ -95,8 +95,8 @@ fn delay(run: &FailedRun<'_, Measured>, outcome: &Outcome, system: &System) -> O
         let text = "the change has no fault, but the rollout never completes".into();
         return Some(Failure { title: "A good change was stopped", at, text });
     }
-    let at = outcome.done.unwrap_or(system.end);
-    let state = if outcome.done.is_some() {
+    let at = outcome.completed_at.unwrap_or(system.end);
+    let state = if outcome.completed_at.is_some() {
         "the rollout completes"
     } else {
         "the rollout is still not complete"

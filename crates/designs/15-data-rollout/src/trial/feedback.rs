@@ -49,7 +49,9 @@ pub(crate) struct History {
 impl History {
     pub(crate) fn of(system: &System, outcome: &Outcome, watched: Watched) -> History {
         let in_minutes = |time: Time| (time.as_ns() / minutes(1).as_ns()) as usize;
-        let at_failure = outcome.hit.and_then(|hit| outcome.minutes.get(in_minutes(hit)));
+        let at_failure = outcome
+            .first_failure
+            .and_then(|hit| outcome.minutes.get(in_minutes(hit)));
         let windows = outcome.minutes.chunks(in_minutes(system.end / WINDOWS).max(1));
         History {
             checks: watched.checks,
@@ -91,7 +93,7 @@ pub(crate) fn series(e: &Evidence) -> Vec<Series> {
     vec![
         HARM.over_time(run, window, harm).explaining(&["harm"]),
         FREEZE
-            .overall(e.frozen().as_secs() / 3_600.0)
+            .overall(e.mean_freeze().as_secs() / 3_600.0)
             .explaining(&["data_freeze", "avoidable_freeze"]),
     ]
 }
@@ -120,7 +122,7 @@ fn describe_good_change(e: &Evidence) -> Vec<String> {
     let [first, second, third] = e
         .history
         .checks
-        .map(|checks| format_time(e.scenario.system.look * checks / runs));
+        .map(|checks| format_time(e.scenario.system.check_interval * checks / runs));
     let mut parts = vec![format!(
         "on average the change spent {first}, {second} and {third} in the three stages, and {} of rollouts missed the \
          deadline",
@@ -137,8 +139,8 @@ fn describe_good_change(e: &Evidence) -> Vec<String> {
 
 fn describe_bad_change(e: &Evidence) -> Vec<String> {
     let mut parts = Vec::new();
-    if let Some(failed_at) = mean_time(e, |run| run.hit) {
-        let failures = e.totals.runs.iter().filter(|run| run.hit.is_some()).count();
+    if let Some(failed_at) = mean_time(e, |run| run.first_failure) {
+        let failures = e.totals.runs.iter().filter(|run| run.first_failure.is_some()).count();
         parts.push(format!(
             "on average the first failure came after {}, when {} of the fleet had the change",
             format_time(failed_at),
@@ -146,8 +148,8 @@ fn describe_bad_change(e: &Evidence) -> Vec<String> {
         ));
     }
     let reaction = |run: &Outcome| {
-        let (hit, stopped) = run.hit.zip(run.stopped)?;
-        (run.by_policy && hit <= stopped).then(|| stopped - hit)
+        let (hit, stopped) = run.first_failure.zip(run.stopped)?;
+        (run.stopped_by_policy && hit <= stopped).then(|| stopped - hit)
     };
     parts.insert(
         0,
@@ -160,14 +162,14 @@ fn describe_bad_change(e: &Evidence) -> Vec<String> {
             None => "your policy never stopped the change in response to a failure".into(),
         },
     );
-    let stopped_early = |run: &Outcome| run.by_policy && run.stopped.is_some() && reaction(run).is_none();
+    let stopped_early = |run: &Outcome| run.stopped_by_policy && run.stopped.is_some() && reaction(run).is_none();
     if e.totals.runs.iter().any(stopped_early) {
         parts.push(format!(
             "your policy stopped the change before any failure in {} of runs",
             share_of_runs(e, stopped_early)
         ));
     }
-    let by_engineer = |run: &Outcome| run.frozen.is_some() && !run.frozen_by_policy();
+    let by_engineer = |run: &Outcome| run.frozen_at.is_some() && !run.frozen_by_policy();
     if e.totals.runs.iter().any(by_engineer) {
         let share = share_of_runs(e, by_engineer);
         parts.push(format!(
@@ -175,7 +177,7 @@ fn describe_bad_change(e: &Evidence) -> Vec<String> {
         ));
     }
     let avoidable = |run: &Outcome| run.frozen_by_policy() && run.frozen_without_crash();
-    if let Some(at) = mean_time(e, |run| run.frozen.filter(|_| avoidable(run))) {
+    if let Some(at) = mean_time(e, |run| run.frozen_at.filter(|_| avoidable(run))) {
         parts.push(format!(
             "in {} of runs your policy activated the kill switch, after {} on average, although the change had \
              crashed no machine",
@@ -183,8 +185,8 @@ fn describe_bad_change(e: &Evidence) -> Vec<String> {
             format_time(at)
         ));
     }
-    if e.by_hand() > 0.0 {
-        parts.push(format!("manual repairs: {}", mean_count(e.by_hand())));
+    if e.manual_repairs() > 0.0 {
+        parts.push(format!("manual repairs: {}", mean_count(e.manual_repairs())));
     }
     parts
 }

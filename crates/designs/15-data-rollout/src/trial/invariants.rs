@@ -301,7 +301,7 @@ impl Failure {
                 "all data is frozen for 8 h, although no machine has crashed".into(),
             ),
             Mistake::LeavesMachinesDown => (
-                now + system.rollback,
+                now + system.rollback_time,
                 format!(
                     "the rollback ends, and {} machines are still down",
                     machines(last.stage)

@@ -38,7 +38,7 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
     };
     let run = Run {
         measured: &failed.evidence.measured,
-        system: failed.evidence.scenario.system.drawn(failed.seed),
+        system: failed.evidence.scenario.system.for_seed(failed.seed),
         decisions: failed.fold(|all: &mut Vec<_>, _, decision: &Decision| all.push(*decision))?,
         symptom,
         limit: failed.limit,
@@ -60,7 +60,7 @@ impl Run<'_> {
     /// The first minute and the mean latency of the window that the latency objective judges.
     fn slowest_window(&self) -> (usize, f64) {
         let windows = self.minutes().windows(PEAK_MINUTES);
-        let means = windows.map(|window| self.measured.totals.mean(window, |minute| minute.local_time));
+        let means = windows.map(|window| self.measured.totals.mean(window, |minute| minute.local_latency));
         means.enumerate().max_by(|a, b| a.1.total_cmp(&b.1)).unwrap_or_default()
     }
 
@@ -75,7 +75,7 @@ impl Run<'_> {
 
     /// The first and last minutes with downtime in the healthy regions.
     fn downtime(&self) -> Option<(usize, usize)> {
-        let is_down = |minute: &Minute| minute.harmed > 0.0;
+        let is_down = |minute: &Minute| minute.healthy_region_unserved > 0.0;
         self.minutes()
             .iter()
             .position(is_down)
@@ -91,7 +91,7 @@ impl Run<'_> {
                     .map(|(index, minute)| (index as f64 + 0.5, value(minute))),
             )
         };
-        let utilisation = points(|minute| 100.0 * minute.busy);
+        let utilisation = points(|minute| 100.0 * minute.utilisation);
         let chart = match self.symptom {
             Symptom::Downtime => TimeSeries::new(about, "survivors' utilisation", "%")
                 .line("", utilisation)
@@ -99,7 +99,7 @@ impl Run<'_> {
             Symptom::Latency => {
                 let (from, _) = self.slowest_window();
                 TimeSeries::new(about, "latency in the healthy regions", "ms")
-                    .line("", points(|minute| minute.local_time))
+                    .line("", points(|minute| minute.local_latency))
                     .limit("limit on the mean", self.limit)
                     .shade(
                         from as f64,
@@ -108,7 +108,7 @@ impl Run<'_> {
                     )
             }
             Symptom::Cost => TimeSeries::new(about, "new machines and utilisation", "%")
-                .line("machines paid for", points(|minute| 100.0 * minute.paid))
+                .line("machines paid for", points(|minute| 100.0 * minute.paid_machines))
                 .line("utilisation", utilisation)
                 .limit("limit on the average", self.limit),
             Symptom::MinutesLost | Symptom::NotRestored => {

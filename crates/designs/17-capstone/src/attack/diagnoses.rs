@@ -1,6 +1,6 @@
 //! Explains why a fault card fails.
 
-use super::{Against, CURRENT_AFTER, HIGH, LOW, Outcome, PLAYED, scaled, scenarios};
+use super::{Against, CURRENT_AFTER, HIGH, LOAD_FACTORS, LOW, Outcome, scaled, scenarios};
 use crate::sizing::{Choice, Fault};
 use crate::system::Scenario;
 use design_kit::attack::Diagnosis;
@@ -9,26 +9,26 @@ use design_kit::format::fraction;
 impl Outcome {
     /// One of the two loads that the card was run at, as a percentage of peak.
     fn load(&self, load: usize) -> String {
-        format!("{:.0}%", scaled(&self.card, PLAYED[load]).load.0)
+        format!("{:.0}%", scaled(&self.card, LOAD_FACTORS[load]).load.0)
     }
 
     /// The fraction of a view's apply rate that new scans use at the lower load.
     fn new_scan_share(&self) -> f64 {
-        let Scenario { world, load, .. } = scenarios(&scaled(&self.card, PLAYED[LOW]))[1];
-        world.scans * load / world.apply
+        let Scenario { world, load, .. } = scenarios(&scaled(&self.card, LOAD_FACTORS[LOW]))[1];
+        world.scans * load / world.apply_rate
     }
 
     /// B's utilisation at the lower load, if all its caches stayed warm.
     fn warm_utilisation(&self) -> f64 {
-        let Scenario { world, choice, load, fault, .. } = scenarios(&scaled(&self.card, PLAYED[LOW]))[1];
-        world.busy(&Choice { cache_copies: 2, ..choice }, fault) * load
+        let Scenario { world, choice, load, fault, .. } = scenarios(&scaled(&self.card, LOAD_FACTORS[LOW]))[1];
+        world.utilisation(&Choice { cache_copies: 2, ..choice }, fault) * load
     }
 
     /// Whether the card's load is the result of ignoring the scans that arrive while a partition's backlog drains.
     fn ignores_new_scans(&self) -> bool {
         let Scenario { world, load, from, until, .. } = scenarios(&self.card)[1];
         let backlog = world.scans / 2.0 * load * (until - from).as_secs();
-        let drain_ratio = backlog / world.apply / CURRENT_AFTER.as_secs();
+        let drain_ratio = backlog / world.apply_rate / CURRENT_AFTER.as_secs();
         self.card.fault == Fault::NetworkPartition && (drain_ratio - 1.0).abs() < 0.1
     }
 }
@@ -83,7 +83,10 @@ pub(super) static DIAGNOSES: &[Diagnosis<Outcome>] = &[
             if o.a_meets_slo(HIGH) {
                 reason.into()
             } else {
-                format!("proposal A missed the SLO at {}× your load; {reason}", PLAYED[HIGH])
+                format!(
+                    "proposal A missed the SLO at {}× your load; {reason}",
+                    LOAD_FACTORS[HIGH]
+                )
             }
         },
         ask: |_| "which fault removes something that B depends on but A doesn't need?",
@@ -151,7 +154,7 @@ pub(super) static DIAGNOSES: &[Diagnosis<Outcome>] = &[
         instead: |_| {
             format!(
                 "both proposals met the SLO at {}× your load, and both missed it at {}×",
-                PLAYED[LOW], PLAYED[HIGH]
+                LOAD_FACTORS[LOW], LOAD_FACTORS[HIGH]
             )
         },
         ask: |_| "which proposal does this fault break first, and at what load does it break only that proposal?",

@@ -1,7 +1,7 @@
 //! The store or view machines, which queue operations and run several concurrently.
 
-use super::{CROSS_ZONE_LATENCY, HIT, Job, Partition};
-use crate::sizing::SLOTS;
+use super::{CROSS_ZONE_LATENCY, HIT_LATENCY, Job, Partition};
+use crate::sizing::WORKERS;
 use sim::{Arrival, Cx};
 
 impl Partition {
@@ -16,16 +16,16 @@ impl Partition {
     }
 
     fn start_operation(&mut self, job: Job, machine: usize, cx: &mut Cx<()>) {
-        let mean = self.scenario.world.operation;
+        let mean = self.scenario.world.operation_time;
         let time = mean.scale(0.3 + 1.4 * cx.rng().unit());
-        self.totals(cx.now()).work += time;
+        self.totals(cx.now()).worker_time_used += time;
         let slot = self.machines[machine].serve(job);
-        cx.set_timer(time, (machine * SLOTS) as u64 + slot);
+        cx.set_timer(time, (machine * WORKERS) as u64 + slot);
     }
 
     pub(super) fn finish_operation(&mut self, slot: usize, cx: &mut Cx<()>) {
-        let machine = slot / SLOTS;
-        let (done, next) = self.machines[machine].finish((slot % SLOTS) as u64);
+        let machine = slot / WORKERS;
+        let (done, next) = self.machines[machine].finish((slot % WORKERS) as u64);
         if let Some(next) = next {
             self.start_operation(next, machine, cx);
         }
@@ -39,7 +39,7 @@ impl Partition {
         }
         match done {
             Job::Read { arrived, region, cold } => {
-                self.totals(arrived).misses.record(now - arrived + HIT);
+                self.totals(arrived).misses.record(now - arrived + HIT_LATENCY);
                 if let Some(home) = cold {
                     self.caches[region][home].fill();
                 }

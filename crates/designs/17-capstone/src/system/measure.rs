@@ -3,13 +3,13 @@
 use sim::{Latencies, Time, ms, secs};
 
 /// The latency of a cache hit, including the frontend and the network.
-pub const HIT: Time = ms(5);
+pub const HIT_LATENCY: Time = ms(5);
 /// Length of a [`Slice`].
 pub(super) const SLICE: Time = secs(1);
 /// The read success rate at which a slice counts as healthy.
-pub const WELL: f64 = 0.99;
+pub const HEALTHY_SUCCESS_RATE: f64 = 0.99;
 /// A view is stale if its visibility lag exceeds this.
-pub const CURRENT: Time = secs(5);
+pub const MAX_FRESH_LAG: Time = secs(5);
 
 /// The measurements of the reads and scans that arrived in one phase.
 #[derive(Clone, Debug, Default)]
@@ -25,19 +25,30 @@ pub struct Totals {
     /// Scans that were acknowledged.
     pub accepted: u64,
     /// Acknowledgement latencies.
-    pub scan_times: Latencies,
+    pub ack_latencies: Latencies,
     /// Visibility lags, one for each scan and region. The phase before the fault has only the scans that became visible
     /// within it.
-    pub ages: Latencies,
+    pub visibility_lags: Latencies,
     /// Worker time used in this phase.
-    pub work: Time,
+    pub worker_time_used: Time,
     /// Worker time available in this phase.
-    pub room: Time,
+    pub worker_time_available: Time,
     /// Each second of the whole run. Only a trial fills this in.
     pub seconds: Vec<Slice>,
 }
 
-sim::merge!(Totals { hits, misses, failed, scans, accepted, scan_times, ages, work, room, seconds });
+sim::merge!(Totals {
+    hits,
+    misses,
+    failed,
+    scans,
+    accepted,
+    ack_latencies,
+    visibility_lags,
+    worker_time_used,
+    worker_time_available,
+    seconds
+});
 
 impl Totals {
     /// All reads, including those that failed.
@@ -46,7 +57,7 @@ impl Totals {
     }
 
     /// The read success rate, from 0 to 1.
-    pub fn answered(&self) -> f64 {
+    pub fn read_success_rate(&self) -> f64 {
         1.0 - share(self.failed, self.reads())
     }
 
@@ -64,21 +75,21 @@ impl Totals {
     }
 
     /// The fraction of successful reads that were cache hits.
-    pub fn hit_share(&self) -> f64 {
+    pub fn hit_rate(&self) -> f64 {
         share(self.hits, self.hits + self.misses.len() as f64)
     }
 
     /// The latency of successful reads at quantile `q`. Every miss is slower than a hit.
-    pub fn reads_within(&self, q: f64) -> Time {
-        match models::composition::quantile_of_misses(q, self.hit_share()) {
+    pub fn read_latency(&self, q: f64) -> Time {
+        match models::composition::quantile_of_misses(q, self.hit_rate()) {
             Some(of_misses) if !self.misses.is_empty() => self.misses.quantile(of_misses),
-            _ => HIT,
+            _ => HIT_LATENCY,
         }
     }
 
     /// Utilisation, from 0 to 1.
-    pub fn busy(&self) -> f64 {
-        share(self.work.as_secs(), self.room.as_secs())
+    pub fn utilisation(&self) -> f64 {
+        share(self.worker_time_used.as_secs(), self.worker_time_available.as_secs())
     }
 }
 
@@ -99,10 +110,10 @@ pub struct Slice {
     /// How many of them were acknowledged.
     pub accepted: u64,
     /// The longest visibility lag among the scans that became visible in it.
-    pub age: Time,
+    pub max_visibility_lag: Time,
 }
 
-sim::merge!(Slice { reads, failed, scans, accepted; largest age });
+sim::merge!(Slice { reads, failed, scans, accepted; largest max_visibility_lag });
 
 impl Slice {
     /// Merges several slices.
@@ -113,7 +124,7 @@ impl Slice {
     }
 
     /// The read success rate from 0 to 1, if there were any reads.
-    pub fn answered(&self) -> Option<f64> {
+    pub fn read_success_rate(&self) -> Option<f64> {
         (self.reads > 0.0).then(|| 1.0 - self.failed / self.reads)
     }
 
@@ -123,14 +134,14 @@ impl Slice {
     }
 
     /// The longest visibility lag in seconds, if any scan became visible.
-    pub fn oldest(&self) -> Option<f64> {
-        (self.age > Time::ZERO).then(|| self.age.as_secs())
+    pub fn visibility_lag(&self) -> Option<f64> {
+        (self.max_visibility_lag > Time::ZERO).then(|| self.max_visibility_lag.as_secs())
     }
 }
 
 /// Whether a view was stale in this slice.
-pub fn not_current(slice: &Slice) -> bool {
-    slice.age > CURRENT
+pub fn is_stale(slice: &Slice) -> bool {
+    slice.max_visibility_lag > MAX_FRESH_LAG
 }
 
 /// Returns a point for each 10 s window: its midpoint, and the value of its merged slices.
@@ -142,12 +153,12 @@ pub fn over_time(slices: &[Slice], value: impl Fn(&Slice) -> Option<f64>) -> Vec
 }
 
 /// Seconds from `since` to the end of the last unhealthy slice, or 0 if there is none after it.
-pub fn until_well(slices: &[Slice], since: f64, is_unhealthy: impl Fn(&Slice) -> bool) -> f64 {
+pub fn time_to_recover(slices: &[Slice], since: f64, is_unhealthy: impl Fn(&Slice) -> bool) -> f64 {
     let last = slices.iter().rposition(is_unhealthy);
     last.map_or(0.0, |i| ((i + 1) as f64 - since).max(0.0))
 }
 
 /// Whether any of the last ten slices is unhealthy, in which case the recovery time is only a lower bound.
-pub fn still(slices: &[Slice], is_unhealthy: impl Fn(&Slice) -> bool) -> bool {
+pub fn is_still_unhealthy(slices: &[Slice], is_unhealthy: impl Fn(&Slice) -> bool) -> bool {
     slices.iter().rev().take(10).any(is_unhealthy)
 }

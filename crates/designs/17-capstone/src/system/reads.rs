@@ -39,7 +39,8 @@ impl Partition {
             let (hit, failed) = match self.serving_region(home, now) {
                 Some(region) if !self.is_region_down(region, now) => {
                     let hit = reads * self.caches[region][home].hit_rate();
-                    let login = f64::from(self.is_active(Fault::Login, now)) * self.scenario.world.login.fraction();
+                    let login =
+                        f64::from(self.is_active(Fault::Login, now)) * self.scenario.world.login_share.fraction();
                     (hit * (1.0 - login), hit * login)
                 }
                 _ => (0.0, reads),
@@ -77,7 +78,7 @@ impl Partition {
         let live: Vec<usize> = (region * copies..(region + 1) * copies)
             .filter(|m| self.is_up(*m, now))
             .collect();
-        let login = self.is_active(Fault::Login, now) && self.reads.chance(self.scenario.world.login.fraction());
+        let login = self.is_active(Fault::Login, now) && self.reads.chance(self.scenario.world.login_share.fraction());
         // In A, a read goes to the parcel's leader. In B, any replica of the view can serve it.
         let is_leaderless = !self.is_multi_region() && self.is_leaderless(region, now, cx);
         if live.is_empty() || login || is_leaderless {

@@ -42,7 +42,7 @@ impl Partition {
     pub(super) fn acknowledged(&mut self, arrived: Time, now: Time) {
         let totals = self.totals(arrived);
         totals.accepted += 1;
-        totals.scan_times.record(now - arrived);
+        totals.ack_latencies.record(now - arrived);
         self.slice(arrived).accepted += 1;
     }
 
@@ -51,12 +51,12 @@ impl Partition {
         let at = acknowledged + age;
         // A scan that was in flight when the fault began may have been delayed by it, so it counts for neither phase.
         if at < self.scenario.from {
-            self.totals(at).ages.record(age);
+            self.totals(at).visibility_lags.record(age);
         } else if acknowledged >= self.scenario.from {
-            self.totals(acknowledged).ages.record(age);
+            self.totals(acknowledged).visibility_lags.record(age);
         }
         let slice = self.slice(at);
-        slice.age = slice.age.max(age);
+        slice.max_visibility_lag = slice.max_visibility_lag.max(age);
     }
 
     /// Reads each log into its own region's view, and ships it to the other region.
@@ -79,7 +79,7 @@ impl Partition {
             }
             // A region that is down reads the other's log once it recovers.
             if !partitioned && up[1 - r] {
-                let transit = self.scenario.world.link;
+                let transit = self.scenario.world.link_latency;
                 for acknowledged in ready(&mut self.regions[r].unsent) {
                     self.regions[1 - r].queue.push_back(Unapplied { acknowledged, transit });
                 }
@@ -88,7 +88,7 @@ impl Partition {
         for r in 0..2 {
             self.apply_next(r, cx);
         }
-        self.set_timer(self.scenario.world.poll, tag::POLL, cx);
+        self.set_timer(self.scenario.world.poll_interval, tag::POLL, cx);
     }
 
     /// Starts applying the next scan to a region's view, unless one is in progress.
@@ -98,7 +98,7 @@ impl Partition {
             return;
         }
         self.regions[region].applying = true;
-        let rate = self.scenario.world.apply / f64::from(self.scenario.choice.partitions.max(1));
+        let rate = self.scenario.world.apply_rate / f64::from(self.scenario.choice.partitions.max(1));
         cx.set_timer(Time::from_ms_f64(1e3 / rate.max(1e-3)), tag::APPLY + region as u64);
     }
 

@@ -16,7 +16,7 @@ impl Fault {
     }
 
     /// Whether an incident of this kind strikes whole racks.
-    pub fn strikes_racks(self) -> bool {
+    pub fn affects_racks(self) -> bool {
         matches!(self, Fault::Dead | Fault::Partitioned)
     }
 
@@ -32,7 +32,7 @@ impl Fault {
 
 /// One fault on one node.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Strike {
+pub(crate) struct NodeFault {
     pub(super) node: usize,
     pub(crate) fault: Fault,
     pub(crate) from: Time,
@@ -42,18 +42,18 @@ pub(crate) struct Strike {
     pub(crate) in_incident: bool,
 }
 
-impl Strike {
+impl NodeFault {
     /// An everyday fault that never clears by itself.
-    pub(super) fn lasting(node: usize, fault: Fault, from: Time) -> Strike {
-        Strike { node, fault, from, until: Time::MAX, in_incident: false }
+    pub(super) fn lasting(node: usize, fault: Fault, from: Time) -> NodeFault {
+        NodeFault { node, fault, from, until: Time::MAX, in_incident: false }
     }
 }
 
 /// All of a run's faults that don't depend on the policy, in order of time.
-pub(super) fn schedule(system: &System, seed: u64) -> VecDeque<Strike> {
+pub(super) fn schedule(system: &System, seed: u64) -> VecDeque<NodeFault> {
     // A death during an incident could destroy a shard's last replica, which no policy can prevent.
     let deaths = if system.incident.is_none() { DEATHS_PER_DAY } else { 0 };
-    let mut strikes = [
+    let mut node_faults = [
         everyday(
             Fault::Transient,
             system.transients,
@@ -65,31 +65,31 @@ pub(super) fn schedule(system: &System, seed: u64) -> VecDeque<Strike> {
         incident(system, Stream::new(seed, 104)),
     ]
     .concat();
-    strikes.sort_by_key(|strike| strike.from);
-    strikes.into()
+    node_faults.sort_by_key(|node_fault| node_fault.from);
+    node_faults.into()
 }
 
 /// Strikes random nodes at random times. The count is fixed, so that a day has as many faults as the brief says.
-fn everyday(fault: Fault, per_day: u64, end: Time, mut rng: Stream) -> Vec<Strike> {
-    let mut strikes = Vec::new();
+fn everyday(fault: Fault, per_day: u64, end: Time, mut rng: Stream) -> Vec<NodeFault> {
+    let mut node_faults = Vec::new();
     for day in (0..).map(|day| hours(24 * day)).take_while(|day| *day < end) {
         for _ in 0..per_day {
             let from = day + minutes(rng.below(0, 24 * 60));
-            let mut strike = Strike::lasting(rng.below(0, NODES as u64) as usize, fault, from);
+            let mut node_fault = NodeFault::lasting(rng.below(0, NODES as u64) as usize, fault, from);
             if fault == Fault::Transient {
-                strike.until = from + rng.exponential(MEAN_TRANSIENT);
+                node_fault.until = from + rng.exponential(MEAN_TRANSIENT);
             }
-            strikes.push(strike);
+            node_faults.push(node_fault);
         }
     }
-    strikes
+    node_faults
 }
 
-fn incident(system: &System, mut rng: Stream) -> Vec<Strike> {
+fn incident(system: &System, mut rng: Stream) -> Vec<NodeFault> {
     let Some(fault) = system.incident else {
         return Vec::new();
     };
-    let victims: Vec<usize> = if fault.strikes_racks() {
+    let victims: Vec<usize> = if fault.affects_racks() {
         let racks = sample(NODES / RACK_SIZE, system.racks, &mut rng).into_iter();
         racks
             .flat_map(|rack| rack * RACK_SIZE..(rack + 1) * RACK_SIZE)
@@ -97,14 +97,14 @@ fn incident(system: &System, mut rng: Stream) -> Vec<Strike> {
     } else {
         sample(NODES, system.nodes, &mut rng)
     };
-    let strike = |node| {
+    let node_fault = |node| {
         let from = INCIDENT_START + minutes(rng.below(0, in_minutes(system.spread_over) as u64));
         let until = match fault {
             Fault::Partitioned => from + system.partition_lasts,
             Fault::Transient => from + rng.exponential(MEAN_TRANSIENT),
             _ => Time::MAX,
         };
-        Strike { node, fault, from, until, in_incident: true }
+        NodeFault { node, fault, from, until, in_incident: true }
     };
-    victims.into_iter().map(strike).collect()
+    victims.into_iter().map(node_fault).collect()
 }

@@ -1,6 +1,6 @@
 //! The fleet's loop. Every minute, faults strike, repairs end, checks run and the controller decides.
 
-use super::faults::{self, Strike};
+use super::faults::{self, NodeFault};
 use super::journal::{Decision, Entry};
 use super::shards::Shards;
 use super::{Fault, INCIDENT_START, Minute, NODES, Outcome, System, hours, minutes};
@@ -19,7 +19,7 @@ const SINCE_EARLIER_REPAIR: Time = hours(7 * 24);
 /// What is really going on in a node, which the controller can't see.
 #[derive(Clone, Default)]
 struct Machine {
-    faults: Vec<Strike>,
+    faults: Vec<NodeFault>,
     repair_ends: Option<Time>,
     /// When a bad update will hang it.
     hangs_at: Option<Time>,
@@ -29,14 +29,14 @@ struct Machine {
 
 impl Machine {
     fn is_serving(&self) -> bool {
-        self.repair_ends.is_none() && !self.faults.iter().any(|strike| strike.fault.stops_serving())
+        self.repair_ends.is_none() && !self.faults.iter().any(|node_fault| node_fault.fault.stops_serving())
     }
 }
 
 pub(crate) struct Fleet {
     system: System,
     policy: Answer,
-    schedule: VecDeque<Strike>,
+    schedule: VecDeque<NodeFault>,
     machines: Vec<Machine>,
     /// The controller's view of each machine.
     nodes: Vec<Node>,
@@ -55,7 +55,7 @@ impl Fleet {
         Fleet {
             system: system.clone(),
             policy,
-            unrecovered: schedule.iter().filter(|strike| strike.in_incident).count(),
+            unrecovered: schedule.iter().filter(|node_fault| node_fault.in_incident).count(),
             schedule,
             machines: vec![Machine::default(); NODES],
             nodes: (0..NODES)
@@ -81,7 +81,7 @@ impl Fleet {
         let is_victim = |node| {
             self.schedule
                 .iter()
-                .any(|strike| strike.in_incident && strike.node == node)
+                .any(|node_fault| node_fault.in_incident && node_fault.node == node)
         };
         let found = self
             .shards
@@ -115,16 +115,16 @@ impl Fleet {
     }
 
     fn run_minute(&mut self, now: Time, rng: &mut Stream) {
-        while let Some(&strike) = self.schedule.front().filter(|strike| strike.from <= now) {
+        while let Some(&node_fault) = self.schedule.front().filter(|node_fault| node_fault.from <= now) {
             self.schedule.pop_front();
-            self.strike(strike);
+            self.inject(node_fault);
         }
         for number in 0..NODES {
             if self.machines[number].repair_ends == Some(now) {
                 self.end_repair(number, now);
             }
             if self.machines[number].hangs_at == Some(now) {
-                self.strike(Strike::lasting(number, Fault::Hung, now));
+                self.inject(NodeFault::lasting(number, Fault::Hung, now));
             }
             if self.machines[number].repair_ends.is_none() {
                 self.check(number, now);
@@ -139,12 +139,12 @@ impl Fleet {
         }
     }
 
-    fn strike(&mut self, strike: Strike) {
-        let machine = &mut self.machines[strike.node];
-        machine.faults.push(strike);
-        machine.awaits_recovery |= strike.in_incident;
-        if strike.fault == Fault::Dead {
-            self.erase(strike.node, strike.from);
+    fn inject(&mut self, node_fault: NodeFault) {
+        let machine = &mut self.machines[node_fault.node];
+        machine.faults.push(node_fault);
+        machine.awaits_recovery |= node_fault.in_incident;
+        if node_fault.fault == Fault::Dead {
+            self.erase(node_fault.node, node_fault.from);
         }
     }
 
@@ -162,7 +162,7 @@ impl Fleet {
     fn end_repair(&mut self, number: usize, now: Time) {
         let (machine, repair) = (&mut self.machines[number], self.nodes[number].state);
         machine.repair_ends = None;
-        machine.faults.retain(|strike| strike.fault.survives(repair));
+        machine.faults.retain(|node_fault| node_fault.fault.survives(repair));
         if self.system.incident == Some(Fault::BadUpdate) && now >= INCIDENT_START {
             machine.hangs_at = Some(now + self.system.works_for);
         }
@@ -171,7 +171,7 @@ impl Fleet {
     /// Runs a node's health check. It doesn't look at the disk, so a node with missing shards can pass.
     fn check(&mut self, number: usize, now: Time) {
         let (machine, node) = (&mut self.machines[number], &mut self.nodes[number]);
-        machine.faults.retain(|strike| strike.until > now);
+        machine.faults.retain(|node_fault| node_fault.until > now);
         let state = if machine.faults.is_empty() {
             State::Healthy
         } else {
@@ -216,7 +216,13 @@ impl Fleet {
 
     fn decision(&self, number: usize, action: Action) -> Decision {
         let machine = &self.machines[number];
-        let severity = |strike: &&Strike| (strike.fault == Fault::Dead, strike.until, strike.in_incident);
+        let severity = |node_fault: &&NodeFault| {
+            (
+                node_fault.fault == Fault::Dead,
+                node_fault.until,
+                node_fault.in_incident,
+            )
+        };
         let cause = *machine
             .faults
             .iter()

@@ -1,6 +1,6 @@
 //! What the fleet notes during a recorded run, for the example of a failure.
 
-use super::faults::Strike;
+use super::faults::NodeFault;
 use crate::policy::{Action, Node};
 
 /// One event in a recorded run.
@@ -32,6 +32,6 @@ pub struct Decision {
     pub(crate) node: Node,
     pub(crate) action: Action,
     /// The node's most serious fault.
-    pub(crate) cause: Strike,
+    pub(crate) cause: NodeFault,
     pub(crate) is_serving: bool,
 }

@@ -3,7 +3,7 @@
 //! Time counts only towards the TTL and a connection's lifetime, and every step is as quick as it can be.
 
 use crate::policy::{Runbook, Side, Step};
-use crate::system::{BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Db, HORIZON, Part, STEP_TAKES, TTL};
+use crate::system::{BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Db, HORIZON, Part, STEP_DURATION, TTL};
 use sim::Time;
 
 /// Something that the operator does.
@@ -135,7 +135,7 @@ impl Progress {
             Step::Sleep(duration) => duration,
             Step::Drain | Step::WaitForBacklog(_) => Time::ZERO,
             // A deploy takes longer, but time no longer matters behind a proxy.
-            _ => STEP_TAKES,
+            _ => STEP_DURATION,
         };
         match step {
             Step::Block(side) => {

@@ -39,7 +39,7 @@ pub(super) struct State {
 #[derive(Clone, Copy)]
 pub(super) enum Loss {
     /// A client writes to the row on this database, which lacks it.
-    WrittenOver(Db),
+    Overwritten(Db),
     /// The old database is deleted, and the new one lacks it.
     Deleted,
 }
@@ -69,7 +69,7 @@ impl State {
     fn loss(&self, runbook: &Runbook) -> Option<Loss> {
         let lacking = [Db::Old, Db::New].into_iter().find(|db| !self.is_on[*db])?;
         if self.is_locked[lacking] || self.progress.takes_writes(lacking) {
-            Some(Loss::WrittenOver(lacking))
+            Some(Loss::Overwritten(lacking))
         } else {
             (lacking == Db::New && self.progress.has_cut_over(runbook)).then_some(Loss::Deleted)
         }

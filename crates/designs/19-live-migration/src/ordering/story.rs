@@ -31,7 +31,7 @@ pub(super) fn diagnosis(ordering: &Counterexample) -> Violation {
         ""
     };
     let damage = match ordering.loss {
-        Loss::WrittenOver(db) => format!("{} takes writes while it lacks an acknowledged one", NAMES[db]),
+        Loss::Overwritten(db) => format!("{} takes writes while it lacks an acknowledged one", NAMES[db]),
         Loss::Deleted => "the old database is deleted while the new one lacks an acknowledged write".into(),
     };
     let (cause, ask) = cause(ordering);
@@ -205,8 +205,8 @@ fn effect(step: Step, before: &State, after: &State) -> &'static str {
 fn last_row(ordering: &Counterexample) -> Row {
     let lacks = ", which lacks the row's last acknowledged write";
     match ordering.loss {
-        Loss::WrittenOver(db) if ordering.end.is_locked[db] => request(db, "the open transaction commits", lacks),
-        Loss::WrittenOver(db) => client_acts(&ordering.end, db, "writes the row", lacks),
+        Loss::Overwritten(db) if ordering.end.is_locked[db] => request(db, "the open transaction commits", lacks),
+        Loss::Overwritten(db) => client_acts(&ordering.end, db, "writes the row", lacks),
         Loss::Deleted => on(
             DATABASES[Db::Old],
             format!("after the cutover, the old database is deleted, leaving the new one{lacks}"),

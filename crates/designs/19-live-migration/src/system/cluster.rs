@@ -7,7 +7,7 @@ use sim::{Time, secs};
 /// How many seconds' worth of writes are in open transactions.
 const IN_FLIGHT: f64 = 0.02;
 /// How long the last of those transactions stays open.
-const DRAIN_TAKES: Time = secs(3);
+const DRAIN_DURATION: Time = secs(3);
 const LONG_TRANSACTION_WRITES: f64 = 100.0;
 /// A throttled import keeps the backlog to this.
 const THROTTLE_AT: f64 = 2_000.0;
@@ -102,7 +102,7 @@ impl Cluster {
 
     /// Starts or prolongs any long transaction or stall, and returns whether it did.
     pub(super) fn start_fault(&mut self) -> bool {
-        let ends = self.now + self.system.fault_lasts;
+        let ends = self.now + self.system.fault_duration;
         // With dual writes, a long transaction reaches both databases like any other.
         let can_begin = self.accepting(self.source) > 0.0 && !self.clients.any(Routing::writes_both);
         match self.system.fault {
@@ -124,7 +124,7 @@ impl Cluster {
     }
 
     pub(super) fn block(&mut self, db: Db) {
-        self.begin(db, self.accepting(db) * IN_FLIGHT, self.now + DRAIN_TAKES);
+        self.begin(db, self.accepting(db) * IN_FLIGHT, self.now + DRAIN_DURATION);
         self.open[db] = false;
     }
 
@@ -172,7 +172,7 @@ impl Cluster {
     /// When the transactions that are now open on the source will have finished.
     pub(super) fn drained_at(&self) -> Time {
         let ordinary = if self.accepting(self.source) > 0.0 {
-            DRAIN_TAKES
+            DRAIN_DURATION
         } else {
             Time::ZERO
         };

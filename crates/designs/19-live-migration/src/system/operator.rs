@@ -2,8 +2,8 @@
 
 use super::cluster::Cluster;
 use super::{
-    BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Command, DEPLOY_TAKES, Db, Ending, Entry, Event, HORIZON, IMPORT_ROWS,
-    MAX_ATTEMPTS, Outcome, Part, ROWS, Routing, SERVERS, STEP_TAKES, Script, System, TTL,
+    BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Command, DEPLOY_DURATION, Db, Ending, Entry, Event, HORIZON, IMPORT_ROWS,
+    MAX_ATTEMPTS, Outcome, Part, ROWS, Routing, SERVERS, STEP_DURATION, Script, System, TTL,
 };
 use crate::policy::{Side, Step};
 use sim::{Cx, Health, Id, NodeView, Time};
@@ -185,7 +185,7 @@ impl Operator {
     /// A step takes effect as it begins.
     fn run_step(&mut self, step: Step) {
         let source = self.cluster.source;
-        self.sleep(STEP_TAKES);
+        self.sleep(STEP_DURATION);
         match step {
             Step::Block(side) => self.cluster.block(source.resolve(side)),
             Step::Open(side) => self.cluster.open[source.resolve(side)] = true,
@@ -208,7 +208,7 @@ impl Operator {
         self.sleep(Time::ZERO);
         for number in (0..SERVERS as usize).rev() {
             self.tasks.push_front(Task::UpgradeServer(number, routing));
-            self.tasks.push_front(Task::Sleep(DEPLOY_TAKES / SERVERS));
+            self.tasks.push_front(Task::Sleep(DEPLOY_DURATION / SERVERS));
         }
     }
 }

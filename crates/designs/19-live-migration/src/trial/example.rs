@@ -269,7 +269,7 @@ fn row(run: &Run, &Entry { at, source, event }: &Entry) -> Option<Event> {
                 Fault::Stall => "replication stalls for",
                 Fault::ForgottenWorker => return None,
             };
-            Event::fault(at, format!("{what} {}", duration(run.system.fault_lasts))).on(database(source))
+            Event::fault(at, format!("{what} {}", duration(run.system.fault_duration))).on(database(source))
         }
         system::Event::TimedOut => Event::new(at, "the step times out").on(RUNBOOK),
         system::Event::RollbackOrdered => {

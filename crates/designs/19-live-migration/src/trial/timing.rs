@@ -30,11 +30,11 @@ fn failing_run(runbook: &Runbook, rolls_back: bool) -> Option<Run> {
     let usual = system_with("");
     let timeout = runbook.timeout.min(LONGEST_WAIT);
     let asleep = sleep_between_pauses(runbook);
-    let check = |fault, fault_lasts, phase: Time| {
+    let check = |fault, fault_duration, phase: Time| {
         // Connections that the cutover closed together expire together, and this puts that moment in the rollback.
         let age = ns((asleep + phase).as_ns() % CONNECTION_LIFETIME.as_ns());
         let rollback_after = rolls_back.then(|| CONNECTION_LIFETIME - age);
-        let system = System { fault: Some(fault), fault_lasts, rollback_after, ..usual.clone() };
+        let system = System { fault: Some(fault), fault_duration, rollback_after, ..usual.clone() };
         let outcome = system::run_with_older_connections(&system, runbook.clone().into(), phase);
         (outcome.latest().failed.round() > MAX_FAILED).then_some(Run { system, outcome })
     };
@@ -44,7 +44,7 @@ fn failing_run(runbook: &Runbook, rolls_back: bool) -> Option<Run> {
         let mut phases = (0..RECONNECTION_PERIOD).step_by(2).map(secs);
         margins
             .find_map(|margin| check(fault, timeout - margin, Time::ZERO))
-            .or_else(|| phases.find_map(|phase| check(fault, usual.fault_lasts, phase)))
+            .or_else(|| phases.find_map(|phase| check(fault, usual.fault_duration, phase)))
     })
 }
 
@@ -69,7 +69,7 @@ fn explain(run: &Run) -> Counterexample {
     let mut observed = format!(
         "{} failed in a run with {fault} that lasted {}",
         describe::writes(run.latest().failed),
-        duration(run.system.fault_lasts)
+        duration(run.system.fault_duration)
     );
     if let Some(cause) = describe::failed(run) {
         observed = observed + "; " + &cause;

@@ -3,7 +3,9 @@
 use super::{gives_exactly, in_hours, in_minutes, limit, split_by_scenario};
 use designs::live_migration::lab::{run, system_with};
 use designs::live_migration::operate::{self, Scenario};
-use designs::live_migration::system::{CONNECTION_LIFETIME, DEPLOY_TAKES, NORMAL_LAG, RETRY_FOR, ROWS, SERVERS, TTL};
+use designs::live_migration::system::{
+    CONNECTION_LIFETIME, DEPLOY_DURATION, NORMAL_LAG, RETRY_FOR, ROWS, SERVERS, TTL,
+};
 use designs::live_migration::{DESIGN, Step, hours};
 
 const TESTS: &str = include_str!("../../../../../exercises/19-live-migration/tests/step3_operate.rs");
@@ -16,7 +18,7 @@ fn every_given_matches_the_model_or_the_exercise() {
     let block = pause.duration_of(|step| matches!(step, Step::Block(_))).unwrap();
     let drain = pause.duration_of(|step| step == Step::Drain).unwrap();
     let during_copy = pause.at(hours(1));
-    let fault_lasts = |scenario: Scenario| scenario.spec.system.fault_lasts.as_secs();
+    let fault_duration = |scenario: Scenario| scenario.spec.system.fault_duration.as_secs();
     let rollback_after = |scenario: Scenario| in_hours(scenario.spec.system.rollback_after.unwrap());
     let (busy_tests, other_tests) = split_by_scenario(TESTS, "heavy_traffic");
     let simulated = [
@@ -30,13 +32,13 @@ fn every_given_matches_the_model_or_the_exercise() {
         ("lifetime", in_minutes(CONNECTION_LIFETIME)),
         ("retry", RETRY_FOR.as_secs()),
         ("drain", (block + drain).as_secs()),
-        ("deploy", in_minutes(DEPLOY_TAKES)),
+        ("deploy", in_minutes(DEPLOY_DURATION)),
         ("second_fails", 1.0 / system.second_write_fails),
         ("dual_latency", dual.latest().latency_ms - pause.latest().latency_ms),
         ("price", during_copy.cost / in_hours(during_copy.at)),
-        ("fault_lasts", fault_lasts(operate::long_transaction())),
-        ("fault_lasts", fault_lasts(operate::replication_stall())),
-        ("fault_lasts", fault_lasts(operate::rollback_with_stall())),
+        ("fault_lasts", fault_duration(operate::long_transaction())),
+        ("fault_lasts", fault_duration(operate::replication_stall())),
+        ("fault_lasts", fault_duration(operate::rollback_with_stall())),
         ("reversible", rollback_after(operate::rollback())),
         ("reversible", rollback_after(operate::rollback_with_stall())),
         ("rollback_within", limit(TESTS, "rollback_time", "at_most(minutes(")),

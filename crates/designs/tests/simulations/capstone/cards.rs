@@ -1,10 +1,10 @@
 //! The attack step's fault cards.
 
 use design_kit::testing;
-use designs::capstone::attack::{CURRENT_AFTER, PLAYED, PROMISED};
+use designs::capstone::attack::{CURRENT_AFTER, LOAD_FACTORS, SLO};
 use designs::capstone::internal::{Results, measure, replay, scaled, scenarios, validate};
 use designs::capstone::lab::LAB;
-use designs::capstone::sizing::{World, on_the_table};
+use designs::capstone::sizing::{World, as_proposed};
 use designs::capstone::{Card, Fault, percent, trial};
 
 #[test]
@@ -43,10 +43,10 @@ fn a_zone_outage_breaks_b_before_a() {
 #[test]
 fn b_fails_at_the_calculated_load() {
     let world = World::default();
-    let [_, b] = on_the_table();
-    let region = 1.0 / world.busy(&b, Fault::Region);
+    let [_, b] = as_proposed();
+    let region = 1.0 / world.utilisation(&b, Fault::Region);
     let limit = CURRENT_AFTER.as_secs();
-    let partition = |seconds: u64| world.apply * limit / (world.scans * (seconds as f64 / 2.0 + limit));
+    let partition = |seconds: u64| world.apply_rate * limit / (world.scans * (seconds as f64 / 2.0 + limit));
     for (fault, seconds, load) in [
         (Fault::Region, 120, region),
         (Fault::Region, 180, region),
@@ -54,14 +54,9 @@ fn b_fails_at_the_calculated_load() {
         (Fault::NetworkPartition, 180, partition(180)),
     ] {
         let card = Card { fault, seconds, load: percent(load * 100.0) };
-        let [low, high] = PLAYED.map(|factor| measure(&scaled(&card, factor)));
+        let [low, high] = LOAD_FACTORS.map(|factor| measure(&scaled(&card, factor)));
         // The fraction of each limit that is used.
-        let used = |results: &Results| {
-            [
-                (1.0 - results.read_success()) / (1.0 - PROMISED),
-                results.catch_up() / limit,
-            ]
-        };
+        let used = |results: &Results| [(1.0 - results.read_success()) / (1.0 - SLO), results.catch_up() / limit];
         assert!(used(&low[1]).iter().all(|u| *u < 0.8), "{card:?} {low:?}");
         assert!(used(&high[1]).iter().any(|u| *u > 1.2), "{card:?} {high:?}");
         let a = if fault == Fault::NetworkPartition {

@@ -1,7 +1,7 @@
 //! Checks that design 17 behaves as its chapter describes: neither proposal dominates, and one requirement decides
 //! between them.
 
-use designs::capstone::sizing::{World, on_the_table};
+use designs::capstone::sizing::{World, as_proposed};
 use designs::capstone::system::{BEFORE, DURING, PHASES, PartitionRun, Scenario, Totals};
 use designs::capstone::{Card, Cards, Choice, DESIGN, Dollars, Fault, Plan, Proposal, at_most, ms, percent, secs};
 use designs::capstone::{attack, choose};
@@ -20,7 +20,7 @@ fn with_two_cache_replicas(proposal: Proposal) -> Choice {
 
 #[test]
 fn the_same_seed_gives_the_same_run() {
-    for choice in on_the_table() {
+    for choice in as_proposed() {
         let s = scenario(choice, Fault::Zone);
         assert_eq!(format!("{:?}", run(&s, 3)), format!("{:?}", run(&s, 3)));
         assert_ne!(format!("{:?}", run(&s, 3)), format!("{:?}", run(&s, 4)));
@@ -40,7 +40,7 @@ fn one_requirement_reverses_the_decision() {
         acknowledged_in_outage(b)
     );
     // An officer's read sees the last acknowledged scan.
-    let lag = |c| run(&scenario(c, Fault::Nothing), 1).ages.quantile(0.99);
+    let lag = |c| run(&scenario(c, Fault::Nothing), 1).visibility_lags.quantile(0.99);
     assert!(lag(a) < ms(10) && lag(b) > ms(500));
     // More machines fix neither weakness.
     let large = |p| Choice { partitions: 300, ..with_two_cache_replicas(p) };
@@ -52,57 +52,63 @@ fn one_requirement_reverses_the_decision() {
 fn the_cheaper_proposal_changes_at_each_break_even_point() {
     let brief = World::default();
     let is_a_cheaper = |world: World| {
-        let [a, b] = Proposal::BOTH.map(|proposal| world.year(&world.suited(proposal)).0);
+        let [a, b] = Proposal::BOTH.map(|proposal| world.annual_cost(&world.smallest_sizing(proposal)).0);
         a < b
     };
     let facts = (DESIGN.facts)();
-    // Whether A is cheaper far below, just below, just above and far above the point.
+    // Whether A is cheaper well below, just below, just above and well above the point.
     let around = |key: &str, expected: f64, world_with: &dyn Fn(f64) -> World| {
         let point = facts.iter().find(|fact| fact.key == key).unwrap().value;
         assert!((point / expected - 1.0).abs() < 0.05, "{key}: {point}");
-        [0.2, 0.8, 1.25, 5.0].map(|factor| is_a_cheaper(world_with(point * factor)))
+        [0.5, 0.8, 1.25, 2.0].map(|factor| is_a_cheaper(world_with(point * factor)))
     };
-    let by_cost = around("flip_hour", 45_400.0, &|cost| World { hour: Dollars(cost), ..brief });
+    let by_cost = around("flip_hour", 45_400.0, &|cost| World {
+        downtime_cost_per_hour: Dollars(cost),
+        ..brief
+    });
     assert_eq!(by_cost, [true, true, false, false]);
-    let by_downtime = around("flip_away", 1.82, &|hours| World { away: hours, ..brief });
+    let by_downtime = around("flip_away", 1.82, &|hours| World {
+        region_downtime_hours: hours,
+        ..brief
+    });
     assert_eq!(by_downtime, [true, true, false, false]);
     let by_reads = around("flip_reads", 747_000.0, &|reads| World { reads, ..brief });
     assert_eq!(by_reads, [false, false, true, true]);
     for days in [1.0, 30.0, 400.0] {
-        assert!(!is_a_cheaper(World { days, ..brief }), "{days}");
+        assert!(!is_a_cheaper(World { history_days: days, ..brief }), "{days}");
     }
 }
 
 #[test]
 fn more_partitions_or_cache_replicas_raise_the_success_rate() {
-    let base = on_the_table()[0];
-    let answered = |c: Choice| run(&scenario(c, Fault::Zone), 2).answered();
-    let baseline = answered(base);
-    assert!(answered(Choice { partitions: 120, ..base }) > baseline);
-    assert!(baseline < 0.9 && answered(Choice { cache_copies: 2, ..base }) > 0.985);
+    let base = as_proposed()[0];
+    let read_success_rate = |c: Choice| run(&scenario(c, Fault::Zone), 2).read_success_rate();
+    let baseline = read_success_rate(base);
+    assert!(read_success_rate(Choice { partitions: 120, ..base }) > baseline);
+    assert!(baseline < 0.9 && read_success_rate(Choice { cache_copies: 2, ..base }) > 0.985);
 }
 
 #[test]
 fn losing_a_cache_also_fails_scans() {
     let [one, two] = [1, 2].map(|cache_copies| {
-        let s = scenario(Choice { cache_copies, ..on_the_table()[0] }, Fault::Zone);
+        let s = scenario(Choice { cache_copies, ..as_proposed()[0] }, Fault::Zone);
         run(&s, 1).acknowledged()
     });
     assert!(one < 0.8 && two > 0.9, "{one} {two}");
-    assert!(World::default().busy(&on_the_table()[0], Fault::Zone) > 1.5);
+    assert!(World::default().utilisation(&as_proposed()[0], Fault::Zone) > 1.5);
 }
 
 #[test]
 fn utilisation_matches_the_calculation_and_both_get_the_same_load() {
-    let [a, b] = on_the_table().map(|choice| {
+    let [a, b] = as_proposed().map(|choice| {
         let t = run(&scenario(choice, Fault::Nothing), 3);
-        let expected = World::default().busy(&choice, Fault::Nothing);
+        let expected = World::default().utilisation(&choice, Fault::Nothing);
         assert!(
-            (t.busy() - expected).abs() < 0.03,
+            (t.utilisation() - expected).abs() < 0.03,
             "{choice:?}: {} against {expected}",
-            t.busy()
+            t.utilisation()
         );
-        assert!((t.hit_share() - 0.9).abs() < 0.01 && t.failed == 0.0 && t.acknowledged() > 0.995);
+        assert!((t.hit_rate() - 0.9).abs() < 0.01 && t.failed == 0.0 && t.acknowledged() > 0.995);
         t
     });
     assert!((a.reads() / b.reads() - 1.0).abs() < 0.01);
@@ -111,7 +117,7 @@ fn utilisation_matches_the_calculation_and_both_get_the_same_load() {
 
 #[test]
 fn a_region_outage_strands_the_unshipped_scans() {
-    let [a, b] = on_the_table().map(|choice| scenario(choice, Fault::Region));
+    let [a, b] = as_proposed().map(|choice| scenario(choice, Fault::Region));
     let stranded = PartitionRun::new(&Scenario { fault: Fault::Nothing, ..b }, 3).would_strand(b.from);
     assert!(stranded > 0.0);
     assert_eq!(PartitionRun::new(&b, 3).finish().stranded(), stranded);
@@ -122,36 +128,36 @@ fn a_region_outage_strands_the_unshipped_scans() {
 #[test]
 fn a_fault_does_not_affect_the_visibility_lag_before_it() {
     for fault in [Fault::Nothing, Fault::NetworkPartition, Fault::Region] {
-        let s = Scenario::new(on_the_table()[1], fault, 120);
+        let s = Scenario::new(as_proposed()[1], fault, 120);
         let run = PartitionRun::new(&Scenario { end: s.until + secs(80), ..s }, 3).finish();
-        let p99 = run.totals()[BEFORE].ages.quantile(0.99);
+        let p99 = run.totals()[BEFORE].visibility_lags.quantile(0.99);
         assert!(p99 > ms(1_100) && p99 < ms(1_900), "{fault:?}: {p99:?}");
     }
 }
 
 #[test]
 fn a_partition_makes_views_stale_and_a_login_outage_affects_both() {
-    let [a, b] = on_the_table().map(|choice| run(&scenario(choice, Fault::NetworkPartition), 3));
-    assert!(b.acknowledged() > 0.999 && b.answered() > 0.999);
-    assert!(a.ages.quantile(0.99) < ms(10) && b.ages.quantile(0.99) > secs(30));
-    for t in on_the_table().map(|choice| run(&scenario(choice, Fault::Login), 3)) {
+    let [a, b] = as_proposed().map(|choice| run(&scenario(choice, Fault::NetworkPartition), 3));
+    assert!(b.acknowledged() > 0.999 && b.read_success_rate() > 0.999);
+    assert!(a.visibility_lags.quantile(0.99) < ms(10) && b.visibility_lags.quantile(0.99) > secs(30));
+    for t in as_proposed().map(|choice| run(&scenario(choice, Fault::Login), 3)) {
         assert!(
-            (t.answered() - 0.8).abs() < 0.01 && t.acknowledged() > 0.999,
+            (t.read_success_rate() - 0.8).abs() < 0.01 && t.acknowledged() > 0.999,
             "{}",
-            t.answered()
+            t.read_success_rate()
         );
     }
 }
 
 #[test]
 fn cold_caches_warm_up_and_a_remote_replica_hides_them() {
-    let answered = |choice| run(&scenario(choice, Fault::ColdCaches), 3).answered();
+    let read_success_rate = |choice| run(&scenario(choice, Fault::ColdCaches), 3).read_success_rate();
     let [a, b] = Proposal::BOTH.map(with_two_cache_replicas);
-    assert!(answered(a) < 0.8 && answered(on_the_table()[1]) < 0.9 && answered(b) > 0.999);
+    assert!(read_success_rate(a) < 0.8 && read_success_rate(as_proposed()[1]) < 0.9 && read_success_rate(b) > 0.999);
     let night = scenario(a, Fault::ColdCaches);
     let night = Scenario { load: 0.3, end: night.until + secs(20), ..night };
     let run = PartitionRun::new(&night, 3).finish().totals();
-    let [before, during, after] = [BEFORE, DURING, PHASES - 1].map(|phase| run[phase].hit_share());
+    let [before, during, after] = [BEFORE, DURING, PHASES - 1].map(|phase| run[phase].hit_rate());
     assert!(during < before - 0.2 && after > during, "{before} {during} {after}");
 }
 

@@ -12,7 +12,7 @@ mod choose {
         customs_at_peak, customs_zone_outage, depots_at_peak, depots_region_outage, depots_zone_outage,
     };
     use designs::capstone::lab::LAB;
-    use designs::capstone::sizing::on_the_table;
+    use designs::capstone::sizing::as_proposed;
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
@@ -23,7 +23,7 @@ mod choose {
             customs_at_peak(),
             customs_zone_outage(),
         ];
-        let [_, b] = on_the_table();
+        let [_, b] = as_proposed();
         for (scenario, replay) in assert_scenarios_replay(scenarios.map(|choice| choice.scenario), &LAB, &|| b) {
             let summary = replay.summary;
             assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
@@ -36,7 +36,7 @@ mod lab {
     use design_kit::testing;
     use designs::capstone::internal::{FAULT, lab_scenario, settings_for};
     use designs::capstone::lab::LAB;
-    use designs::capstone::sizing::{Fault, Proposal, World, on_the_table};
+    use designs::capstone::sizing::{Fault, Proposal, World, as_proposed};
 
     #[test]
     fn batching_changes_nothing() {
@@ -64,9 +64,9 @@ mod lab {
     #[test]
     fn the_defaults_match_the_brief() {
         let values = LAB.knobs.defaults();
-        for (proposal, on_the_table) in Proposal::BOTH.into_iter().zip(on_the_table()) {
+        for (proposal, as_proposed) in Proposal::BOTH.into_iter().zip(as_proposed()) {
             let s = lab_scenario(&values, proposal);
-            assert_eq!((s.world, s.choice), (World::default(), on_the_table));
+            assert_eq!((s.world, s.choice), (World::default(), as_proposed));
         }
     }
 
@@ -80,7 +80,7 @@ mod lab {
             (Fault::ColdCaches, "cold-caches", "caches empty", "4"),
             (Fault::Login, "login", "no identity", "5"),
         ] {
-            let arguments = settings_for(fault, &on_the_table()[0]).arguments;
+            let arguments = settings_for(fault, &as_proposed()[0]).arguments;
             assert!(arguments.starts_with(&format!("fault={name} ")), "{arguments}");
             assert_eq!(LAB.knobs.parse(&arguments).get(&FAULT), fault);
             let read = |word| read_knobs(&LAB, [("fault", word)]).unwrap();

@@ -1,22 +1,22 @@
 //! What is calculated rather than simulated: sizes, prices and the utilisation limit.
 
-use designs::capstone::prices::out_to_the_internet;
+use designs::capstone::prices::egress;
 use designs::capstone::rule::utilisation_limit;
-use designs::capstone::sizing::{BUSY, World, on_the_table};
+use designs::capstone::sizing::{UTILISATION_LIMIT, World, as_proposed};
 use designs::capstone::{Choice, Dollars, Fault, Plan, Proposal};
 use judge::verdict::Kind;
 
 #[test]
 fn the_proposals_meet_the_utilisation_limit_with_warm_caches() {
     let w = World::default();
-    for c in on_the_table() {
-        let suited = w.suited(c.proposal);
+    for c in as_proposed() {
+        let suited = w.smallest_sizing(c.proposal);
         assert_eq!(suited.partitions, c.partitions);
-        assert!((w.busy(&suited, c.proposal.bought_for()) - BUSY).abs() < 0.01);
-        let [operations, bytes, bits] = w.currencies(&c);
+        assert!((w.utilisation(&suited, c.proposal.bought_for()) - UTILISATION_LIMIT).abs() < 0.01);
+        let [operations, bytes, bits] = w.machines_by_resource(&c);
         assert!(operations > 2.0 * bytes && operations > 2.0 * bits);
     }
-    assert!(w.busy(&on_the_table()[0], Fault::Zone) > 1.5);
+    assert!(w.utilisation(&as_proposed()[0], Fault::Zone) > 1.5);
 }
 
 #[test]
@@ -25,15 +25,15 @@ fn history_and_traffic_match_a_manual_calculation() {
     // 199 million scans a day of 500 bytes are 0.1 TB; 30 days are 3 TB.
     assert!((w.history(30.0).as_tb() - 2.99).abs() < 0.01);
     // 10 billion responses of 2 KB per day, for 30.4 days.
-    assert!((w.answers_of_a_month() - 606_461.0).abs() < 1.0);
+    assert!((w.monthly_response_gb() - 606_461.0).abs() < 1.0);
 }
 
 #[test]
 fn egress_is_charged_tier_by_tier() {
     // 0.125 GB/s × 2.628 million s = 328,500 GB: 891 + 3,400 + 7,000 + 8,925.
-    assert!((out_to_the_internet(328_500.0).0 - 20_216.0).abs() < 1.0);
-    assert_eq!(out_to_the_internet(50.0), Dollars(0.0));
-    assert!((out_to_the_internet(1_100.0).0 - 90.0).abs() < 1e-9);
+    assert!((egress(328_500.0).0 - 20_216.0).abs() < 1.0);
+    assert_eq!(egress(50.0), Dollars(0.0));
+    assert!((egress(1_100.0).0 - 90.0).abs() < 1e-9);
 }
 
 fn plan<const DEPOTS: u32, const CUSTOMS: u32>() -> Plan {

@@ -1,6 +1,6 @@
 //! Checks that design 15 behaves as its chapter says.
 
-use designs::data_rollout::rules::{AlwaysOn, Staged};
+use designs::data_rollout::rules::{AlwaysAdvance, Staged};
 use designs::data_rollout::system::{Fault, Outcome, System, SystemRun};
 use designs::data_rollout::{
     Answer, Attack, DESIGN, Next, Observation, Policy, Where, attack, hours, minutes, operate,
@@ -44,16 +44,19 @@ fn given(key: &str) -> f64 {
 
 #[test]
 fn the_same_seed_gives_the_same_run() {
-    let system = System { spikes: hours(2), ..with(CRASH) };
-    assert_eq!(run(&system, AlwaysOn, 3), run(&system, AlwaysOn, 3));
-    assert_ne!(run(&system, AlwaysOn, 3).loads, run(&system, AlwaysOn, 4).loads);
+    let system = System { spike_interval: hours(2), ..with(CRASH) };
+    assert_eq!(run(&system, AlwaysAdvance, 3), run(&system, AlwaysAdvance, 3));
+    assert_ne!(
+        run(&system, AlwaysAdvance, 3).loads,
+        run(&system, AlwaysAdvance, 4).loads
+    );
 }
 
 #[test]
 fn a_good_change_completes_without_harm() {
-    let o = run(&System::default(), AlwaysOn, 1);
-    assert_eq!(o.done, Some(minutes(15)));
-    assert_eq!((o.harm, o.by_hand, o.loads, o.reach), (0.0, 0, 0, 1.0));
+    let o = run(&System::default(), AlwaysAdvance, 1);
+    assert_eq!(o.completed_at, Some(minutes(15)));
+    assert_eq!((o.harm, o.manual_repairs, o.loads, o.reach), (0.0, 0, 0, 1.0));
     // 1% for 5 min, 10% for 5 min, 50% for 5 min, and 100% for the rest of 48 h.
     let expected = 48.0 - 0.25 + (0.01 + 0.1 + 0.5) / 12.0;
     assert!((o.exposure - expected).abs() < 1e-6, "{}", o.exposure);
@@ -63,11 +66,11 @@ fn a_good_change_completes_without_harm() {
 fn harm_is_exposed_share_times_duration() {
     // A tenth of the fleet fails every request for 5 min until the check, and for 30 min more during the rollback.
     let fault = Fault { crashes: false, ..CRASH };
-    let system = System { stages: vec![0.1], notices: 1.0, ..with(fault) };
+    let system = System { stages: vec![0.1], paging_threshold: 1.0, ..with(fault) };
     let o = run(&system, Once(Next::Rollback), 1);
     assert!((o.harm - 0.1 * 35.0).abs() < 0.02, "{}", o.harm);
     assert!((o.exposure - 0.1 * 35.0 / 60.0).abs() < 0.001, "{}", o.exposure);
-    assert_eq!(o.by_hand, 0);
+    assert_eq!(o.manual_repairs, 0);
 }
 
 #[test]
@@ -83,26 +86,26 @@ fn the_kill_switch_reverts_running_machines_immediately() {
 fn a_rollback_does_not_reach_crashed_machines() {
     let system = with(CRASH);
     let back = run(&system, Once(Next::Rollback), 1);
-    assert_eq!(back.by_hand, 20);
+    assert_eq!(back.manual_repairs, 20);
     let switched = run(&system, Once(Next::UseLastGood), 1);
-    assert_eq!(switched.by_hand, 0);
-    assert_eq!(switched.back, 20);
+    assert_eq!(switched.manual_repairs, 0);
+    assert_eq!(switched.recovered, 20);
     assert!(back.harm > 5.0 * switched.harm, "{} {}", back.harm, switched.harm);
 }
 
 #[test]
 fn machines_that_the_kill_switch_misses_are_repaired_by_hand() {
-    let system = System { switch_works: 0.0, ..with(CRASH) };
+    let system = System { kill_switch_coverage: 0.0, ..with(CRASH) };
     let o = run(&system, Once(Next::UseLastGood), 1);
-    assert_eq!((o.by_hand, o.back), (20, 20));
+    assert_eq!((o.manual_repairs, o.recovered), (20, 20));
 }
 
 #[test]
 fn a_fleet_that_restarts_in_lockstep_recovers_in_rounds() {
     let system = System { stages: Vec::new(), ..with(CRASH) };
-    let in_step = run(&system, AlwaysOn, 1);
-    let random = run(&System { jitter: 1.0, ..system }, AlwaysOn, 1);
-    assert_eq!((in_step.back, random.back), (2_000, 2_000));
+    let in_step = run(&system, AlwaysAdvance, 1);
+    let random = run(&System { jitter: 1.0, ..system }, AlwaysAdvance, 1);
+    assert_eq!((in_step.recovered, random.recovered), (2_000, 2_000));
     // Every machine crashes in the first minute, and the on-call engineer then takes 20 min.
     assert_eq!(in_step.stopped, Some(minutes(21)));
     assert!(in_step.recovery() > random.recovery() * 3);
@@ -113,20 +116,20 @@ fn a_fleet_that_restarts_in_lockstep_recovers_in_rounds() {
 fn rows_that_nobody_reads_do_nothing() {
     let system = System { read_from: hours(6), ..with(CRASH) };
     let o = run(&system, Once(Next::Hold), 1);
-    let hit = o.hit.unwrap();
+    let hit = o.first_failure.unwrap();
     assert!(hit >= hours(6) && hit <= hours(6) + minutes(1), "{hit}");
-    assert_eq!(o.most_down, 20);
+    assert_eq!(o.peak_down, 20);
 }
 
 #[test]
 fn a_read_gated_plan_delays_a_good_change_until_it_is_read() {
     let good = System { read_from: hours(30), ..System::default() };
     let o = run(&good, staged(), 1);
-    let done = o.done.unwrap();
+    let done = o.completed_at.unwrap();
     // Twenty machines read ten rows in an hour; then two more stages of four hours.
     assert!(done > hours(38) && done < hours(41), "{done}");
     let o = run(&good, Staged { reads: 0, ..staged() }, 1);
-    assert_eq!(o.done, Some(hours(12)));
+    assert_eq!(o.completed_at, Some(hours(12)));
 }
 
 #[test]
@@ -134,12 +137,12 @@ fn a_regional_fault_affects_only_its_region() {
     let fault = Fault { crashes: false, fails: 0.05, region: Some(4), ..CRASH };
     let o = run(
         &System { end: hours(1), stages: Vec::new(), ..with(fault) },
-        AlwaysOn,
+        AlwaysAdvance,
         1,
     );
     // 5% of the machines fail 5% of their requests for an hour.
     assert!((o.harm - 60.0 / 400.0).abs() < 0.001, "{}", o.harm);
-    assert_eq!(o.called, None);
+    assert_eq!(o.paged_at, None);
 }
 
 /// Records its observations.
@@ -186,9 +189,9 @@ fn machines_that_are_down_report_no_errors() {
 fn a_staged_plan_tells_the_faults_apart() {
     let leak = Fault { after: hours(3), ramp: minutes(30), crashes: false, ..CRASH };
     let o = run(&with(leak), staged(), 2);
-    assert!(o.by_policy && o.frozen.is_none() && o.harm < 0.5, "{o:?}");
+    assert!(o.stopped_by_policy && o.frozen_at.is_none() && o.harm < 0.5, "{o:?}");
     let o = run(&with(CRASH), staged(), 2);
-    assert!(o.by_policy && o.frozen.is_some() && o.by_hand == 0);
+    assert!(o.stopped_by_policy && o.frozen_at.is_some() && o.manual_repairs == 0);
 }
 
 #[test]
@@ -198,19 +201,19 @@ fn the_defaults_match_the_brief() {
     assert_eq!(f64::from(s.machines), given("machines"));
     let stages = ["first", "second", "third"].map(|stage| given(stage) / 100.0);
     assert_eq!(s.stages, stages);
-    assert_eq!(minutes(s.look), given("look"));
-    assert_eq!(s.sample, given("sample"));
+    assert_eq!(minutes(s.check_interval), given("look"));
+    assert_eq!(s.sample_size, given("sample"));
     assert_eq!(100.0 * s.errors, given("usual"));
-    assert_eq!(minutes(s.breaks), 24.0 * 60.0 * given("breaks"));
+    assert_eq!(minutes(s.unrelated_restart_interval), 24.0 * 60.0 * given("breaks"));
     assert_eq!(s.reads, given("reads"));
-    assert_eq!(minutes(s.rollback), given("rollback"));
-    assert_eq!(f64::from(s.hands), given("hands"));
-    assert_eq!(100.0 * s.notices, given("notices"));
-    assert_eq!(minutes(s.person), given("person"));
-    assert_eq!(minutes(s.period), given("period"));
-    assert_eq!(s.patience.as_secs(), given("patience"));
-    assert_eq!(s.slots as f64, given("slots"));
-    assert_eq!(s.work.as_secs(), given("work"));
+    assert_eq!(minutes(s.rollback_time), given("rollback"));
+    assert_eq!(f64::from(s.repairs_per_hour), given("hands"));
+    assert_eq!(100.0 * s.paging_threshold, given("notices"));
+    assert_eq!(minutes(s.on_call_response_time), given("person"));
+    assert_eq!(minutes(s.restart_interval), given("period"));
+    assert_eq!(s.load_timeout.as_secs(), given("patience"));
+    assert_eq!(s.store_concurrency as f64, given("slots"));
+    assert_eq!(s.mean_load_time.as_secs(), given("work"));
     let knobs = DESIGN.lab.knobs();
     let leak = knobs.iter().find(|k| k.name == "shows_after").unwrap();
     assert_eq!(leak.default, given("leak"));

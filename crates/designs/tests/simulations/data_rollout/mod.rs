@@ -23,7 +23,7 @@ mod lab {
 }
 
 mod system_fleet {
-    use designs::data_rollout::rules::AlwaysOn;
+    use designs::data_rollout::rules::AlwaysAdvance;
     use designs::data_rollout::system::{Fault, System, SystemRun, hours};
     use sim::Time;
 
@@ -33,9 +33,13 @@ mod system_fleet {
         let fault = Fault { after: hours(9), ramp: Time::ZERO, fails: 0.02, crashes: false, region: None };
         for seed in 1..=8 {
             let system = System { stages: Vec::new(), fault: Some(fault), end: hours(14), ..System::default() };
-            let run = SystemRun::new(&system, Box::new(AlwaysOn), seed).finish();
-            let called = run.outcome().called.expect("somebody is called");
-            assert_eq!(run.outcome().frozen, Some(called + system.person), "seed {seed}");
+            let run = SystemRun::new(&system, Box::new(AlwaysAdvance), seed).finish();
+            let called = run.outcome().paged_at.expect("somebody is called");
+            assert_eq!(
+                run.outcome().frozen_at,
+                Some(called + system.on_call_response_time),
+                "seed {seed}"
+            );
         }
     }
 }

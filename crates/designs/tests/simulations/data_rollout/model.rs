@@ -3,7 +3,7 @@
 use designs::data_rollout::internal::{
     BAKE, errors, fleet, poisson, reach, region, stage_of, stopped_by_spikes, until_next_start, with_spikes,
 };
-use designs::data_rollout::system::{ALL, REGIONS, System, hours, minutes};
+use designs::data_rollout::system::{EVERY_REQUEST, REGIONS, System, hours, minutes};
 use judge::Percent;
 use sim::Stream;
 
@@ -50,7 +50,7 @@ fn poisson_samples_have_the_right_mean_and_variance() {
 #[test]
 fn sampling_every_request_gives_the_exact_rate() {
     let mut stream = Stream::new(1, 1 << 40);
-    let [more, usual] = [0.005 + 0.03, 0.005].map(|failing| errors(&mut stream, ALL, 1, failing));
+    let [more, usual] = [0.005 + 0.03, 0.005].map(|failing| errors(&mut stream, EVERY_REQUEST, 1, failing));
     assert_eq!(more, usual + Percent(3.0));
 }
 

@@ -25,8 +25,8 @@ fn a_recording_agrees_with_an_unrecorded_run() {
             peak = peak.max(outcome.minutes[15 * frame + 1].exposed);
             assert_eq!(*reached, (2_000.0 * peak).round() as u32, "{plan}, frame {frame}");
         }
-        assert_eq!(grid.gauges[1].values.last(), Some(&outcome.most_down), "{plan}");
-        assert_eq!(drawn(&grid, 18.0, Look::Broken), outcome.most_down, "{plan}");
+        assert_eq!(grid.gauges[1].values.last(), Some(&outcome.peak_down), "{plan}");
+        assert_eq!(drawn(&grid, 18.0, Look::Broken), outcome.peak_down, "{plan}");
     }
 }
 

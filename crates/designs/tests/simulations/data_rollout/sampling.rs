@@ -27,7 +27,7 @@ fn the_averages_are_those_that_the_check_and_the_pager_see() {
             },
         );
         let samples = samples(bake);
-        let last = outcome.done.map_or(f64::INFINITY, |done| done.as_secs() / 60.0);
+        let last = outcome.completed_at.map_or(f64::INFINITY, |done| done.as_secs() / 60.0);
         assert!(checks.len() > 30);
         for (minute, excess) in checks.into_iter().filter(|(minute, _)| *minute < last) {
             let [checked] = values_at(&samples, minute, ["checked"]);

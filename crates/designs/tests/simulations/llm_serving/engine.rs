@@ -13,7 +13,7 @@ fn a_hit_shortens_prefill_but_not_decode() {
             .push_back(Request { arrived: Time::ZERO, tenant: 0, output_tokens: 1_000 });
         let (mut now, mut finished) = (Time::ZERO, Vec::new());
         while let Some(steps) = engine.begin(now) {
-            now += steps.each * steps.count;
+            now += steps.step_duration * steps.count;
             finished.extend(engine.advance(steps.count));
         }
         assert_eq!(finished[0].first_token, prefill);

@@ -49,15 +49,15 @@ mod system {
     #[test]
     fn moving_everyone_is_safe_up_to_the_calculated_utilisation() {
         for (regions, cold) in [(3.0, 1.0), (3.0, 2.0), (2.0, 2.0), (6.0, 3.0)] {
-            let harmed = |times: f64| {
+            let downtime = |times: f64| {
                 let usual = times * (regions - 1.0) / (regions - 1.0 + cold);
-                let system = System { regions, cold, usual, ..System::default() };
+                let system = System { regions, cold_cache_load: cold, utilisation: usual, ..System::default() };
                 SystemRun::new(&system, Box::new(Rule::AtOnce(Percent(0.0))), 1)
                     .finish()
                     .totals()
-                    .harmed()
+                    .healthy_region_downtime()
             };
-            assert!(harmed(0.98) == 0.0 && harmed(1.03) > 100.0, "{regions} {cold}");
+            assert!(downtime(0.98) == 0.0 && downtime(1.03) > 100.0, "{regions} {cold}");
         }
     }
 }

@@ -1,6 +1,6 @@
 //! The model's defaults, its traffic and its control plane.
 
-use designs::region_loss::internal::{drawn, system_with};
+use designs::region_loss::internal::{for_seed, system_with};
 use designs::region_loss::plane::Service::Names;
 use designs::region_loss::plane::{Plane, SERVICES};
 use designs::region_loss::system::System;
@@ -13,10 +13,10 @@ fn the_defaults_match_the_brief() {
 #[test]
 fn extra_traffic_varies_by_seed_only_if_it_has_a_spread() {
     let fixed = System { growth: 0.2, surge: 0.2, ..System::default() };
-    assert_eq!(drawn(&fixed, 1), fixed);
+    assert_eq!(for_seed(&fixed, 1), fixed);
     let varied = System { spread: 0.25, ..fixed };
-    assert_ne!(drawn(&varied, 1).growth, drawn(&varied, 2).growth);
-    assert!((0..100).all(|seed| (0.15..=0.25).contains(&drawn(&varied, seed).surge)));
+    assert_ne!(for_seed(&varied, 1).growth, for_seed(&varied, 2).growth);
+    assert!((0..100).all(|seed| (0.15..=0.25).contains(&for_seed(&varied, seed).surge)));
 }
 
 #[test]
@@ -25,13 +25,13 @@ fn only_a_long_dns_outage_triggers_the_cycle_and_a_break_glass_key_breaks_it() {
         .into_iter()
         .flat_map(|s| (0..=60).map(move |minutes| (s, minutes)))
     {
-        let back = |spare_key| {
+        let recovers = |break_glass_key| {
             SERVICES
                 .iter()
-                .all(|s| Plane { stops, minutes, spare_key }.back(*s).is_some())
+                .all(|s| Plane { stops, minutes, break_glass_key }.recovers_at(*s).is_some())
         };
         assert_eq!(
-            (back(false), back(true)),
+            (recovers(false), recovers(true)),
             (stops != Names || minutes < 20, true),
             "{stops:?} {minutes}"
         );
@@ -40,6 +40,6 @@ fn only_a_long_dns_outage_triggers_the_cycle_and_a_break_glass_key_breaks_it() {
 
 #[test]
 fn services_restart_in_dependency_order() {
-    let plane = Plane { minutes: 12, ..Plane::WELL };
-    assert_eq!(SERVICES.map(|s| plane.back(s).unwrap()), [15, 18, 21, 0, 0, 21]);
+    let plane = Plane { minutes: 12, ..Plane::HEALTHY };
+    assert_eq!(SERVICES.map(|s| plane.recovers_at(s).unwrap()), [15, 18, 21, 0, 0, 21]);
 }

@@ -28,7 +28,7 @@ fn all_scenarios() -> Vec<Scenario> {
 #[test]
 fn recording_changes_no_measurement() {
     for scenario in [with_low_headroom(), with_growing_traffic()] {
-        assert_recording_changes_nothing::<Decision, _, _>(scenario, &|| Box::new(Rule::ByRoom(percent(30), 0.5)));
+        assert_recording_changes_nothing::<Decision, _, _>(scenario, &|| Box::new(Rule::ByHeadroom(percent(30), 0.5)));
     }
 }
 

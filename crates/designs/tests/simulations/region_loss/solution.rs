@@ -13,7 +13,7 @@ fn run(system: &System, policy: Answer) -> Totals {
 fn run_solution(system: &System) -> Totals {
     run(
         system,
-        Box::new(Rule::ByRoom(percent(160.0 * system.usual - 100.0), 0.7)),
+        Box::new(Rule::ByHeadroom(percent(160.0 * system.utilisation - 100.0), 0.7)),
     )
 }
 
@@ -22,9 +22,9 @@ fn it_keeps_the_promises_when_the_tasks_conditions_combine() {
     for settings in ["cold=2", "cold=4", "cold=2 stops_for=30", "cold=4 stops_for=30"] {
         let base = system_with(settings);
         for usual in [0.45, 0.6, 0.7, 0.8] {
-            let totals = run_solution(&System { usual, ..base });
-            let restored = totals.lately(|minute| minute.restored);
-            assert_eq!(totals.harmed(), 0.0, "{settings} {usual}");
+            let totals = run_solution(&System { utilisation: usual, ..base });
+            let restored = totals.recent_mean(|minute| minute.restored);
+            assert_eq!(totals.healthy_region_downtime(), 0.0, "{settings} {usual}");
             assert!(
                 settings.contains("stops_for") || restored > 0.95,
                 "{settings} {usual}: {restored}"
@@ -32,14 +32,14 @@ fn it_keeps_the_promises_when_the_tasks_conditions_combine() {
         }
         for usual in [0.45, 0.6, 0.75] {
             for (growth, surge) in [(0.25, 0.0), (0.0, 0.25)] {
-                let totals = run_solution(&System { usual, growth, surge, ..base });
+                let totals = run_solution(&System { utilisation: usual, growth, surge, ..base });
                 let slowest = totals
                     .minutes
                     .iter()
-                    .map(|minute| minute.local_time)
+                    .map(|minute| minute.local_latency)
                     .fold(0.0, f64::max);
                 assert!(
-                    totals.harmed() == 0.0 && slowest < 900.0,
+                    totals.healthy_region_downtime() == 0.0 && slowest < 900.0,
                     "{settings} {usual} {growth}: {slowest}"
                 );
             }
@@ -49,7 +49,7 @@ fn it_keeps_the_promises_when_the_tasks_conditions_combine() {
 
 #[test]
 fn it_leaves_users_behind_when_traffic_grows() {
-    let restored = run_solution(&system_with("growth=25")).lately(|minute| minute.restored);
+    let restored = run_solution(&system_with("growth=25")).recent_mean(|minute| minute.restored);
     assert!((0.4..0.55).contains(&restored), "{restored}");
 }
 
@@ -60,11 +60,11 @@ fn a_sudden_rise_of_ten_per_cent_takes_the_survivors_down() {
 
     impl Policy for Step {
         fn evacuate(&mut self, seen: &Observation) -> Order {
-            Rule::ByRoom(percent(if seen.since < mins(30) { 10 } else { 0 }), 0.7).evacuate(seen)
+            Rule::ByHeadroom(percent(if seen.since < mins(30) { 10 } else { 0 }), 0.7).evacuate(seen)
         }
     }
 
-    let system = System { usual: 0.66 * 1.1, starts: secs(1), ..System::default() };
-    let downtime = run(&system, Box::new(Step)).harmed();
+    let system = System { utilisation: 0.66 * 1.1, launch_time: secs(1), ..System::default() };
+    let downtime = run(&system, Box::new(Step)).healthy_region_downtime();
     assert!((88.0..90.0).contains(&downtime), "{downtime}");
 }

@@ -2,13 +2,13 @@
 
 use designs::replicated_log::internal::{Entry, avoidable_loss, avoidable_timeout};
 use designs::replicated_log::system::System;
-use designs::replicated_log::system::schedules::{Blow, What};
+use designs::replicated_log::system::schedules::{FaultKind, ScheduledFault};
 use sim::{Time, secs};
 
 #[test]
 fn a_record_that_a_power_cut_erased_everywhere_is_no_example() {
     let power_cut = |broker, erased: &[u32]| Entry::Failed {
-        fault: Blow { broker, what: What::LosesPower, from: secs(35), until: secs(50) },
+        fault: ScheduledFault { broker, kind: FaultKind::LosesPower, from: secs(35), until: secs(50) },
         erased: erased.into(),
     };
     let journal = [

@@ -57,9 +57,9 @@ mod choose {
             ticker_last_broker_crash(),
         ]
         .map(|choice| choice.scenario);
-        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &|| Log::set(settings)) {
-            let measured = Measured::run(&scenario.system, &|| Log::set(settings), REPLAY_SEED);
-            let lost = measured.totals.each(Fate::Lost);
+        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &|| Log::with_settings(settings)) {
+            let measured = Measured::run(&scenario.system, &|| Log::with_settings(settings), REPLAY_SEED);
+            let lost = measured.totals.per_run(Fate::Lost);
             assert_eq!(replay.table.rows[1][..2], ["lost".into(), number(lost, 0, "")]);
         }
     }
@@ -127,9 +127,9 @@ mod operate {
             all_lose_power(),
             staggered_crashes_and_a_power_cut(),
         ];
-        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &|| Log::ruled(Box::new(settings))) {
-            let measured = Measured::run(&scenario.system, &|| Log::ruled(Box::new(settings)), REPLAY_SEED);
-            let lost = measured.totals.each(Fate::Lost);
+        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &|| Log::with_policy(Box::new(settings))) {
+            let measured = Measured::run(&scenario.system, &|| Log::with_policy(Box::new(settings)), REPLAY_SEED);
+            let lost = measured.totals.per_run(Fate::Lost);
             assert_eq!(replay.table.rows[1][..2], ["lost".into(), number(lost, 0, "")]);
         }
     }
@@ -137,7 +137,7 @@ mod operate {
     #[test]
     fn recording_changes_no_measurement() {
         for scenario in [the_last_broker_loses_power(), staggered_crashes()] {
-            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Log::ruled(Box::new(Slow(10))));
+            assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Log::with_policy(Box::new(Slow(10))));
         }
     }
 }

@@ -1,8 +1,8 @@
 //! The test that takes a policy through made-up outages, and the model's runs that justify it.
 
 use designs::replicated_log::operate::repeated_long_outages;
-use designs::replicated_log::system::schedules::Blow;
-use designs::replicated_log::system::schedules::What::{self, Crashes, LosesPower};
+use designs::replicated_log::system::schedules::FaultKind::{self, Crashes, LosesPower};
+use designs::replicated_log::system::schedules::ScheduledFault;
 use designs::replicated_log::system::{Fate, System, SystemRun};
 use designs::replicated_log::{Answer, Elect, Election, Policy, Replica, Settings};
 use sim::secs;
@@ -27,11 +27,11 @@ impl Policy for Waits {
     }
 }
 
-fn lost(policy: impl Policy + 'static, faults: &[(usize, What, u64, u64)]) -> f64 {
-    let fault = |&(broker, what, from, until)| Blow { broker, what, from: secs(from), until: secs(until) };
-    let system = System { blows: faults.iter().map(fault).collect(), ..System::default() };
+fn lost(policy: impl Policy + 'static, faults: &[(usize, FaultKind, u64, u64)]) -> f64 {
+    let fault = |&(broker, kind, from, until)| ScheduledFault { broker, kind, from: secs(from), until: secs(until) };
+    let system = System { faults: faults.iter().map(fault).collect(), ..System::default() };
     let run = SystemRun::new(&system, Some(Box::new(policy)), 1).finish();
-    run.totals().each(Fate::Lost)
+    run.totals().per_run(Fate::Lost)
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The default settings, and the losses that each one prevents.
 
 use designs::replicated_log::internal::{is_reused, schedules, system_with};
-use designs::replicated_log::system::schedules::Blow;
+use designs::replicated_log::system::schedules::ScheduledFault;
 use designs::replicated_log::system::{Fate, System, SystemRun};
 use designs::replicated_log::{Configuration, Election, Settings, choose};
 
@@ -12,11 +12,11 @@ fn the_defaults_match_the_brief() {
 
 /// The schedules that lose acknowledged records.
 fn losing(settings: Settings) -> Vec<&'static str> {
-    let loses = |blows: &[Blow]| {
-        let system = System { settings, blows: blows.into(), rate: 10.0, ..System::default() };
-        SystemRun::new(&system, None, 1).finish().totals().each(Fate::Lost) > 0.0
+    let loses = |faults: &[ScheduledFault]| {
+        let system = System { settings, faults: faults.into(), rate: 10.0, ..System::default() };
+        SystemRun::new(&system, None, 1).finish().totals().per_run(Fate::Lost) > 0.0
     };
-    let losing = schedules().into_iter().filter(|(_, blows)| loses(blows));
+    let losing = schedules().into_iter().filter(|(_, faults)| loses(faults));
     losing.map(|(word, _)| word).collect()
 }
 

@@ -3,7 +3,7 @@
 use super::Journal;
 use crate::policy::{Elect, Replica};
 use crate::system::journal::Entry;
-use crate::system::schedules::{Blow, What};
+use crate::system::schedules::{FaultKind, ScheduledFault};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::grouped;
 use sim::Time;
@@ -12,13 +12,13 @@ const PRODUCER: &str = "producer";
 pub(crate) const BROKERS: [&str; 3] = ["broker 0", "broker 1", "broker 2"];
 pub(crate) const CONTROLLER: &str = "controller";
 
-pub(super) struct Teller<'a> {
+pub(super) struct Narrator<'a> {
     pub(super) journal: &'a Journal,
     /// The policy's number for each of the model's brokers.
     pub(super) numbers: [usize; 3],
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     /// Tells how a record was acknowledged, and how each replica of it disappeared.
     pub(super) fn loss(&self, record: u32, run_ends: Time) -> Option<Story> {
         let name = format!("record {}", grouped(record.into()));
@@ -138,11 +138,11 @@ impl Teller<'_> {
             let event = match entry {
                 Entry::Failed { fault, erased } => {
                     let event = self.fault(at, fault, members.0);
-                    match fault.what {
-                        What::LosesPower if erased.contains(&record) => {
+                    match fault.kind {
+                        FaultKind::LosesPower if erased.contains(&record) => {
                             Some(event.then(&format!("it hadn't flushed {name}")))
                         }
-                        What::LosesPower if holders.contains(&fault.broker) => {
+                        FaultKind::LosesPower if holders.contains(&fault.broker) => {
                             Some(event.then(&format!("it had flushed {name}")))
                         }
                         _ => Some(event),
@@ -189,18 +189,18 @@ impl Teller<'_> {
         story
     }
 
-    fn fault(&self, at: Time, fault: &Blow, leader: Option<usize>) -> Event {
+    fn fault(&self, at: Time, fault: &ScheduledFault, leader: Option<usize>) -> Event {
         let broker = self.lane(fault.broker);
         let role = if leader == Some(fault.broker) {
             ", the leader,"
         } else {
             ""
         };
-        let what = match fault.what {
-            What::LosesPower => "loses power",
-            What::Burns => "is destroyed, along with its disk",
-            What::Hangs => "hangs",
-            What::Crashes | What::AnswersLost | What::Restarts => "crashes, but keeps its log",
+        let what = match fault.kind {
+            FaultKind::LosesPower => "loses power",
+            FaultKind::Destroyed => "is destroyed, along with its disk",
+            FaultKind::Hangs => "hangs",
+            FaultKind::Crashes | FaultKind::AcksLost | FaultKind::Restarts => "crashes, but keeps its log",
         };
         Event::fault(at, format!("{broker}{role} {what}"))
             .on(broker)

@@ -15,18 +15,18 @@ pub(crate) const WORKER: &str = "worker";
 pub(super) fn tell(victim: &[History], harm: Harm, setup: &Setup) -> Option<Story> {
     let (start, _) = *victim.first()?.steps.first()?;
     let (end, failure) = failure(victim, harm, setup)?;
-    let mut teller = Teller {
+    let mut narrator = Narrator {
         story: Story::new([CHECKOUT, PROVIDER, WORKER]).starting_at(start),
         setup,
         end,
         names_orders: victim.len() > 1,
     };
     for (index, history) in victim.iter().enumerate() {
-        teller.add_order(history, index > 0);
+        narrator.add_order(history, index > 0);
     }
-    teller.add_faults(start);
-    teller.story.push(failure);
-    Some(teller.story)
+    narrator.add_faults(start);
+    narrator.story.push(failure);
+    Some(narrator.story)
 }
 
 /// When the harm was done, and the event that says so.
@@ -65,7 +65,7 @@ fn failure(victim: &[History], harm: Harm, setup: &Setup) -> Option<(Time, Event
     Some((at, Event::failure(at, text).on(lane)))
 }
 
-struct Teller<'a> {
+struct Narrator<'a> {
     story: Story,
     setup: &'a Setup,
     end: Time,
@@ -73,7 +73,7 @@ struct Teller<'a> {
     names_orders: bool,
 }
 
-impl Teller<'_> {
+impl Narrator<'_> {
     fn add_order(&mut self, History { order, steps, .. }: &History, is_reorder: bool) {
         for (index, &(at, step)) in steps.iter().enumerate().filter(|(_, (at, _))| *at <= self.end) {
             // A call's outcome and response share a row with the step that made the call.

@@ -3,7 +3,7 @@
 use super::requests::{Request, Test};
 use super::{Run, Symptom};
 use crate::policy::{Action, Policy, Replica};
-use crate::rules::{Routing, has_room};
+use crate::rules::{Routing, has_headroom};
 use crate::trial::cause::Cause;
 
 /// A typical decision of the kind that caused the failure.
@@ -36,7 +36,7 @@ pub(super) fn of(run: &Run) -> Option<&Request> {
             if run.symptom == Symptom::EarlyRejections {
                 candidates.require(&Request::is_rejected_early);
             }
-            candidates.prefer(&|request| has_room(&request.replicas));
+            candidates.prefer(&|request| has_headroom(&request.replicas));
             candidates.prefer_if_common(&Request::is_rejected_early);
         }
     }

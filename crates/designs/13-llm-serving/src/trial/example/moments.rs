@@ -147,8 +147,8 @@ fn spills(run: &Run) -> String {
     let Setup { kv_tokens, prefix_tokens, tenants, .. } = run.setup;
     let spilled = fraction(share(run.measured(), &Request::is_spilled, &Request::is_completed));
     let eviction = match kv_tokens / prefix_tokens {
-        room if room < tenants as u64 => format!(
-            "a replica holds at most {room} of the {} prefixes, so new copies evict others and ",
+        capacity if capacity < tenants as u64 => format!(
+            "a replica holds at most {capacity} of the {} prefixes, so new copies evict others and ",
             grouped(tenants as u64)
         ),
         _ => String::new(),

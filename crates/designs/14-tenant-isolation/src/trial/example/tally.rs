@@ -129,7 +129,7 @@ impl Tally {
                     return;
                 };
                 match at - arrival.routing.request.now {
-                    latency if latency > TIMEOUT => self.time_out(arrival),
+                    latency if latency > TIMEOUT => self.count_timeout(arrival),
                     latency if latency > slow => self.count(arrival, Fate::Slow, at),
                     _ => self.count(arrival, Fate::Served, at),
                 }
@@ -146,7 +146,7 @@ impl Tally {
     /// Counts the requests that were still queued at the end.
     pub fn finish(mut self) -> Tally {
         for arrival in std::mem::take(&mut self.queues).into_iter().flatten() {
-            self.time_out(arrival);
+            self.count_timeout(arrival);
         }
         self
     }
@@ -173,7 +173,7 @@ impl Tally {
         Arrival { routing, new_ahead }
     }
 
-    fn time_out(&mut self, arrival: Arrival) {
+    fn count_timeout(&mut self, arrival: Arrival) {
         self.count(arrival, Fate::TimedOut, arrival.routing.request.now + TIMEOUT);
     }
 

@@ -15,7 +15,7 @@ const ON_CALL: &str = "on-call";
 
 pub(super) fn tell(rollout: &Rollout, outcome: &Outcome, system: &System, failure: Failure) -> Story {
     let quality = if system.fault.is_some() { "bad" } else { "good" };
-    let day = if system.spikes > Time::ZERO {
+    let day = if system.spike_interval > Time::ZERO {
         ", on a noisy day with many unrelated restarts"
     } else {
         ""
@@ -27,7 +27,7 @@ pub(super) fn tell(rollout: &Rollout, outcome: &Outcome, system: &System, failur
     )];
 
     // The first stage has machines in every region, so it is the first to fail.
-    let fault = system.fault.filter(|_| outcome.hit.is_some());
+    let fault = system.fault.filter(|_| outcome.first_failure.is_some());
     let onset = fault.map(|fault| system.read_from + fault.after);
     if let Some((fault, at)) = fault.zip(onset) {
         events.push((at, Event::fault(at, symptom(&fault, system)).on(FLEET)));
@@ -155,32 +155,32 @@ fn recovery(outcome: &Outcome, system: &System) -> Vec<(Time, Event)> {
     let mut events = Vec::new();
     if let Some(stopped) = outcome
         .stopped
-        .filter(|_| outcome.by_policy && !outcome.frozen_by_policy())
+        .filter(|_| outcome.stopped_by_policy && !outcome.frozen_by_policy())
     {
-        let at = stopped + system.rollback;
+        let at = stopped + system.rollback_time;
         let mut event = Event::new(at, "the rollback has reached every running machine").on(FLEET);
-        if outcome.most_down > 0 && outcome.frozen.is_none_or(|frozen| at < frozen) {
+        if outcome.peak_down > 0 && outcome.frozen_at.is_none_or(|frozen| at < frozen) {
             event = event.then(&format!(
                 "crashed ones wait for manual repair, at {} an hour",
-                system.hands
+                system.repairs_per_hour
             ));
         }
         events.push((at, event));
     }
     if let Some((called, frozen)) = outcome
-        .called
-        .zip(outcome.frozen)
+        .paged_at
+        .zip(outcome.frozen_at)
         .filter(|_| !outcome.frozen_by_policy())
     {
         let text = format!(
             "at least {} of all requests fail, so the on-call engineer is paged",
-            Percent::of(system.notices)
+            Percent::of(system.paging_threshold)
         );
         events.push((called, Event::new(called, text).on(ON_CALL).message(FLEET, ON_CALL)));
         let mut event = Event::new(frozen, "the engineer activates the kill switch")
             .on(ON_CALL)
             .message(ON_CALL, FLEET);
-        if outcome.most_down > 0 {
+        if outcome.peak_down > 0 {
             event = event.then("crashed machines must restart");
         }
         events.push((frozen, event));

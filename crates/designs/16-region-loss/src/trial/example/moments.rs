@@ -45,15 +45,15 @@ pub(super) fn of(run: &Run<'_>) -> Option<Story> {
     }
     if let Some((overload, at)) = overload.zip(overloaded_at).filter(|(_, at)| *at < end) {
         let mut event = Event::new(at, format!("the load is {} of capacity", fraction(overload.load)));
-        if overload.cold >= MIN_COLD_SHARE {
+        if overload.cold_share >= MIN_COLD_SHARE {
             event = event.then(&format!(
                 "a newly moved user causes {}× the usual load",
-                run.system.cold
+                run.system.cold_cache_load
             ));
         }
         story.push(event.then(&format!(
             "requests time out, so every user makes {} attempts",
-            run.system.tries
+            run.system.attempts
         )));
     }
     story.push(Event::failure(end, failure));
@@ -63,7 +63,7 @@ pub(super) fn of(run: &Run<'_>) -> Option<Story> {
 fn loss(system: &System) -> Event {
     let mut event = Event::fault(
         Time::ZERO,
-        format!("a region is lost at {} utilisation", fraction(system.usual)),
+        format!("a region is lost at {} utilisation", fraction(system.utilisation)),
     );
     if system.surge > 0.0 {
         event = event.then(&format!("traffic jumps by {}", fraction(system.surge)));
@@ -71,7 +71,7 @@ fn loss(system: &System) -> Event {
     if system.growth > 0.0 {
         event = event.then(&format!("traffic grows by {} over 2 h", fraction(system.growth)));
     }
-    match system.plane.back(Service::Launcher) {
+    match system.plane.recovers_at(Service::Launcher) {
         Some(_) => event,
         None => event.then("no machines can be launched"),
     }
@@ -85,7 +85,7 @@ fn failure(run: &Run<'_>) -> Option<(Time, String)> {
         Symptom::Downtime => {
             let text = format!(
                 "the healthy regions' users have had {:.1} min of downtime",
-                totals.harmed()
+                totals.healthy_region_downtime()
             );
             (mins(run.downtime()?.1 as u64 + 1), text, " min")
         }
@@ -99,7 +99,7 @@ fn failure(run: &Run<'_>) -> Option<(Time, String)> {
         }
         Symptom::MinutesLost => (END, format!("{:.1} service-minutes have been lost", totals.lost()), ""),
         Symptom::NotRestored => {
-            let served = fraction(totals.lately(|minute| minute.restored));
+            let served = fraction(totals.recent_mean(|minute| minute.restored));
             (
                 END,
                 format!("over the last ten minutes, {served} of the lost region's users are served"),
@@ -110,7 +110,7 @@ fn failure(run: &Run<'_>) -> Option<(Time, String)> {
             END,
             format!(
                 "the new machines have added {} to the fleet on average",
-                percentage(totals.paid())
+                percentage(totals.paid_machines())
             ),
             "%",
         ),
