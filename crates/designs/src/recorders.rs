@@ -21,8 +21,6 @@ pub static RECORDERS: &[(u32, Recorder)] = &[
     (7, crate::quorum_store::internal::record),
     #[cfg(feature = "coast-to-coast-failover")]
     (8, crate::coast_to_coast_failover::internal::record),
-    #[cfg(feature = "llm-serving")]
-    (13, crate::llm_serving::internal::record),
     #[cfg(feature = "tenant-isolation")]
     (14, crate::tenant_isolation::internal::record),
     #[cfg(feature = "data-rollout")]

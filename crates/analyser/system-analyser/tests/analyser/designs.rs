@@ -183,25 +183,25 @@ fn the_retry_storm_before_and_after_its_stall() {
 #[ignore = "slow: repeats long simulations"]
 fn capstone_proposals_match_before_and_during_an_outage() {
     use designs::capstone::prices;
-    use designs::capstone::sizing::{Proposal, SLOTS, World, on_the_table};
+    use designs::capstone::sizing::{Proposal, WORKERS, World, as_proposed};
     use designs::capstone::system::{BEFORE, DURING, PartitionRun, Scenario, Totals};
     let world = World::default();
-    for choice in on_the_table() {
+    for choice in as_proposed() {
         let proposal = choice.proposal;
         // Zone failover is immediate; region failover takes time.
         let (states, detection_time) = if proposal == Proposal::Zones {
             (3, Time::ZERO)
         } else {
-            (2, world.switch)
+            (2, world.failover_time)
         };
         let run = PartitionRun::new(&Scenario::new(choice, proposal.bought_for(), 300), 1)
             .finish()
             .totals();
         let seen = |of: &Totals| {
             [
-                of.answered(),
-                of.reads_within(0.5).as_secs(),
-                of.reads_within(0.99).as_secs(),
+                of.read_success_rate(),
+                of.read_latency(0.5).as_secs(),
+                of.read_latency(0.99).as_secs(),
             ]
         };
         let (vm, memory) = (prices::VM.0, prices::MEMORY_VM.0);
@@ -241,7 +241,7 @@ fn capstone_proposals_match_before_and_during_an_outage() {
             kind = "store"
             shards = {shards}
             copies = {replicas}
-            slots = {SLOTS}
+            slots = {WORKERS}
             waiting = 400
             takes = {{ p50 = "8 ms", p75 = "10.8 ms", p90 = "12.5 ms", p99 = "13.5 ms", p999 = "13.6 ms" }}
             price = "{vm} $ an hour"
@@ -256,21 +256,21 @@ fn capstone_proposals_match_before_and_during_an_outage() {
             count = {states}
             "#,
             reads = world.reads,
-            peak = world.peak,
-            working_set = world.hot,
-            fronts = world.fronts(proposal),
+            peak = world.peak_to_mean,
+            working_set = world.hot_parcels,
+            fronts = world.frontends(proposal),
             caches = world.caches(&choice),
             shards = choice.partitions,
             replicas = proposal.machines(),
             detection_time = said(detection_time),
         );
         let whole = system_analyser::read(&text).unwrap();
-        near(flow::monthly(&whole), world.month(&choice).0, 0.1);
+        near(flow::monthly(&whole), world.monthly_bill(&choice).0, 0.1);
         // Simulate one partition, as the lab does. Scaling down the whole system would leave the store too few workers.
         let each = f64::from(choice.partitions);
         let mut one = whole
             .with("load.rate", world.reads / each)
-            .with("component.caches.working_set", world.hot / each)
+            .with("component.caches.working_set", world.hot_parcels / each)
             .with("component.caches.replicas", 6.0)
             .with("component.store.shards", 1.0);
         agree(in_steady_state(&one), seen(&run[BEFORE]));
