@@ -8,9 +8,6 @@ use crate::trial::{Log, Measured, TIMED_OUT, custom_spec, scenario_spec};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 pub use crate::outages::repeated_long_outages;
 
 /// A scenario in which a policy is tested.
@@ -21,7 +18,7 @@ fn scenario(knobs: &'static str, description: &'static str) -> Scenario {
 }
 
 fn with_spec(spec: ScenarioSpec<System>) -> Scenario {
-    Scenario { spec, misconceptions: misconceptions::OPERATE, select: Log::ruled }
+    Scenario { spec, misconceptions: misconceptions::OPERATE, select: Log::with_policy }
 }
 
 /// The leader is down for a minute.

@@ -9,7 +9,7 @@ use crate::comparison::Pair;
 use crate::knobs::{self, KNOBS};
 use crate::policy::Answer;
 use crate::rules::{LongFirst, Staged};
-use crate::system::{ALL, Fault, Outcome, REGIONS, System, SystemRun, Totals, hours, in_hours};
+use crate::system::{EVERY_REQUEST, Fault, Outcome, REGIONS, System, SystemRun, Totals, hours, in_hours};
 use crate::trial::pooled;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
@@ -19,7 +19,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{Percent, percent};
 use sim::Time;
-use std::ops::Deref;
 
 /// Which machines have the fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,20 +62,8 @@ struct AttackResult {
 ///
 /// It passes when only the plan with equal stages lets the fault through.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<AttackResult>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<AttackResult>(answer)
 }
 
 /// Three stages of 4 h. Both plans monitor each region separately, and wait for 20 reads.
@@ -207,7 +194,7 @@ fn system(attack: &Attack) -> System {
     let Attack { read_from, shows_after: after, fails, .. } = *attack;
     let (fails, region) = (fails.fraction(), region(attack));
     let fault = Fault { after, ramp: Time::ZERO, fails, crashes: false, region };
-    System { fault: Some(fault), read_from, sample: ALL, end: END, ..System::default() }
+    System { fault: Some(fault), read_from, sample_size: EVERY_REQUEST, end: END, ..System::default() }
 }
 
 impl AttackResult {
@@ -249,7 +236,11 @@ impl AttackResult {
 
     /// Whether both rollouts were complete before anything failed.
     fn failed_after_both_rollouts(&self) -> bool {
-        let after = |run: &Outcome| run.done.zip(run.hit).is_some_and(|(done, hit)| done < hit);
+        let after = |run: &Outcome| {
+            run.completed_at
+                .zip(run.first_failure)
+                .is_some_and(|(done, hit)| done < hit)
+        };
         self.totals.iter().all(|t| t.share(after) > 0.99)
     }
 
@@ -259,7 +250,7 @@ impl AttackResult {
         let stops = self.totals[0]
             .runs
             .iter()
-            .filter(|run| !run.by_policy)
+            .filter(|run| !run.stopped_by_policy)
             .filter_map(|run| run.stopped);
         let hours: Vec<f64> = stops.map(in_hours).collect();
         let count = hours.len() as f64;
@@ -274,7 +265,12 @@ impl AttackResult {
 static DIAGNOSES: &[Diagnosis<AttackResult>] = &[
     Diagnosis {
         misconception: None,
-        applies: |result| result.totals.iter().all(|t| t.share(|run| run.hit.is_some()) == 0.0),
+        applies: |result| {
+            result
+                .totals
+                .iter()
+                .all(|t| t.share(|run| run.first_failure.is_some()) == 0.0)
+        },
         assumes: "",
         instead: |result| {
             format!(

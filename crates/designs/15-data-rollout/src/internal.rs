@@ -1,10 +1,9 @@
 //! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
 
-use crate::rules::AlwaysOn;
-use crate::system::{ALL, Fleet, Outcome, System};
+use crate::rules::AlwaysAdvance;
+use crate::system::{EVERY_REQUEST, Fleet, Outcome, System};
 use crate::trial::pooled;
 use crate::{attack, facts, lab};
-use design_kit::claim::ReplayTests;
 use sim::Time;
 
 pub use crate::recording::record;
@@ -13,8 +12,6 @@ pub use crate::system::journal::Entry;
 pub use crate::system::sampling::{errors, poisson};
 pub use crate::trial::example::story::shown_checks;
 
-/// The exercise tests whose replays show a three-part claim's scenarios.
-pub const REPLAY_TESTS: &ReplayTests = crate::compat::claims::REPLAY_TESTS;
 /// In the attack step, a plan lets a fault through if it causes at least this much harm.
 pub const MIN_HARM: f64 = attack::MIN_HARM;
 /// In the attack step, a plan stops a fault if it causes at most this much harm.
@@ -29,7 +26,7 @@ pub fn run(settings: &str, seed: u64) -> Outcome {
 
 /// The harm under the attack step's plans and conditions: with equal stages, then with a long first stage.
 pub fn harm_as_an_attack(system: System) -> [f64; 2] {
-    let system = System { end: attack::END, sample: ALL, ..system };
+    let system = System { end: attack::END, sample_size: EVERY_REQUEST, ..system };
     attack::PLANS.map(|(_, plan)| pooled(&system, attack::RUNS, &plan).harm())
 }
 
@@ -55,7 +52,7 @@ pub fn region(machine: usize) -> usize {
 
 /// A fleet whose rollout has not begun.
 pub fn fleet(system: &System, seed: u64) -> Fleet {
-    Fleet::new(system, Box::new(AlwaysOn), seed)
+    Fleet::new(system, Box::new(AlwaysAdvance), seed)
 }
 
 /// The stage that a machine belongs to.

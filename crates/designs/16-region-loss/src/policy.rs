@@ -3,9 +3,6 @@
 use judge::{Percent, percent};
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// What a policy sees, once a minute.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Observation {
@@ -49,7 +46,7 @@ pub enum Rule {
     /// Requests this many machines, and moves everyone once they are running.
     MachinesFirst(Percent),
     /// Requests this many machines, and moves this percentage of users for each point that utilisation is below 95%.
-    ByRoom(Percent, f64),
+    ByHeadroom(Percent, f64),
 }
 
 impl Policy for Rule {
@@ -65,7 +62,7 @@ impl Policy for Rule {
                 }),
                 machines,
             ),
-            Rule::ByRoom(machines, step) => (observation.moved + (percent(95) - observation.busy) * step, machines),
+            Rule::ByHeadroom(machines, step) => (observation.moved + (percent(95) - observation.busy) * step, machines),
         };
         Order { moved, machines }
     }
