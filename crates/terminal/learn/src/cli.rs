@@ -32,8 +32,7 @@ pub(crate) fn run() -> Result<Outcome> {
         // Delegated commands need no session, so `verify` can diagnose a manifest that does not load.
         Command::System(args) => delegate::system_analyser(&args.arguments),
         Command::Grade(args) => delegate::grader(&args.arguments),
-        Command::Verify(args) => delegate::xtask("verify", &args.arguments),
-        Command::NewDesign(args) => delegate::xtask("new-design", &args.arguments),
+        Command::Verify(args) => delegate::verify(&args.arguments),
         Command::List { target, format, out } => {
             let session = session?;
             let design = resolve(&session, target)?.map(Target::design);
@@ -107,11 +106,7 @@ fn unknown_command_message(name: &str) -> String {
         return format!("{name} is not a command; to check it, run: {command}");
     }
     let line = Cli::command();
-    let names = || {
-        line.get_subcommands()
-            .filter(|c| !c.is_hide_set())
-            .map(clap::Command::get_name)
-    };
+    let names = || line.get_subcommands().map(clap::Command::get_name);
     if let Some(meant) = closest(name, names()) {
         return format!("unknown command {name:?}; did you mean cargo learn {meant}?");
     }
@@ -155,20 +150,9 @@ mod tests {
     }
 
     #[test]
-    fn former_flag_names_are_hidden_aliases() {
-        for flag in ["--parameters", "--knobs"] {
-            assert!(lab(&[flag]).parameters, "{flag}");
-        }
-        for flag in ["--scenario", "--scene"] {
-            assert_eq!(lab(&[flag, "storm"]).scenario.as_deref(), Some("storm"), "{flag}");
-        }
-        let help = Cli::command()
-            .find_subcommand_mut("lab")
-            .unwrap()
-            .render_long_help()
-            .to_string();
-        assert!(help.contains("--parameters") && help.contains("--scenario"), "{help}");
-        assert!(!help.contains("knob") && !help.contains("scene"), "{help}");
+    fn a_lab_takes_a_scenario_or_lists_its_parameters() {
+        assert!(lab(&["--parameters"]).parameters);
+        assert_eq!(lab(&["--scenario", "storm"]).scenario.as_deref(), Some("storm"));
     }
 
     #[test]

@@ -31,10 +31,10 @@ pub(crate) struct Args {
     #[arg(long)]
     pub(crate) anyway: bool,
     /// Run a named scenario; --parameters lists them
-    #[arg(long, value_name = "NAME", alias = "scene")]
+    #[arg(long, value_name = "NAME")]
     pub(crate) scenario: Option<String>,
     /// List the parameters and scenarios without running the lab
-    #[arg(long, alias = "knobs", conflicts_with_all = ["knobs", "seed", "scenario"])]
+    #[arg(long, conflicts_with_all = ["knobs", "seed", "scenario"])]
     pub(crate) parameters: bool,
 }
 
@@ -115,8 +115,7 @@ pub(crate) fn knobs(session: &Session, name: &str) -> Result<Outcome> {
 /// Finds a scenario by name, written with spaces or hyphens.
 fn find_scenario<'a>(lab: &'a Lab, name: &str) -> Result<&'a LabScenario> {
     let key = name.trim().to_lowercase().replace([' ', '_'], "-");
-    let matches = |s: &&LabScenario| s.key == key || s.former_key.as_ref() == Some(&key);
-    if let Some(scenario) = lab.scenarios.iter().find(matches) {
+    if let Some(scenario) = lab.scenarios.iter().find(|s| s.key == key) {
         return Ok(scenario);
     }
     let keys = || lab.scenarios.iter().map(|s| s.key.as_str());
@@ -341,7 +340,7 @@ mod tests {
                 key: "every-leaf-slow".into(),
                 name: "every leaf slow".into(),
                 knobs: Vec::new(),
-                former_key: Some("a-storm".into()),
+                former_key: None,
             }],
             overrides: Ok(Vec::new()),
         };
@@ -351,7 +350,7 @@ mod tests {
         assert!(said(&[("leavs", "3")]).unwrap().contains("did you mean leaves?"));
         assert_eq!(said(&[("dance", "3")]), None, "the simulator lists what there is");
         assert_eq!(to_arguments(&pairs(&["a = b".into()]).unwrap()), ["a=b"]);
-        for name in ["every-leaf-slow", "Every leaf slow", "a-storm"] {
+        for name in ["every-leaf-slow", "Every leaf slow"] {
             assert_eq!(find_scenario(&lab, name).unwrap().name, "every leaf slow");
         }
         assert!(

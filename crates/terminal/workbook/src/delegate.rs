@@ -52,13 +52,13 @@ pub(crate) fn compile_until(
     }
 }
 
-/// Runs a subcommand of the authoring tools.
-pub fn xtask(command: &str, arguments: &[OsString]) -> Result<Outcome> {
+/// Runs `cargo xtask verify`.
+pub fn verify(arguments: &[OsString]) -> Result<Outcome> {
     let workspace = Workspace::find()?;
     if !workspace.root.join("crates/xtask").is_dir() {
         bail!("this copy of the project does not include the authoring tools; clone the repository to get them");
     }
-    run(&workspace, "xtask", "the authoring tool", command, arguments)
+    run(&workspace, "xtask", "the authoring tool", "verify", arguments)
 }
 
 /// Runs the grader, which a folder from `dsr new` does not include.

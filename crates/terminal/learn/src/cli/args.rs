@@ -107,13 +107,10 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
     },
 
     /// Practise on a 15-minute incident or proposal, without writing Rust
-    #[command(
-        alias = "drills",
-        after_help = "Examples:
+    #[command(after_help = "Examples:
   cargo learn drill
   cargo learn drill show 01 --open
-  cargo learn drill check 01"
-    )]
+  cargo learn drill check 01")]
     Drill {
         #[command(subcommand)]
         command: Option<drill::Command>,
@@ -279,15 +276,6 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
   cargo learn verify --help"
     )]
     Verify(Forwarded),
-
-    /// For authors: create the files for a new design
-    #[command(
-        hide = true,
-        disable_help_flag = true,
-        after_help = "Examples:
-  cargo learn new-design 50-rate-limiter"
-    )]
-    NewDesign(Forwarded),
 }
 
 /// Arguments that another binary parses, including `--help`.

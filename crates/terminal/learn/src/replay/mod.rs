@@ -50,11 +50,6 @@ pub(crate) fn replay(session: &Session, at: StepId, args: &Args) -> Result<Outco
         ),
         StepKind::Choose | StepKind::Operate | StepKind::Attack => {}
     }
-    let test = args
-        .test
-        .as_deref()
-        .map(|test| workbook::compat::current_test_name(&entry.folder, test).to_owned());
-    let args = &Args { test, target: args.target.clone(), ..*args };
     run::validate_test_name(session, at, args.test.as_deref())?;
     if !lab::confirm_spoiler(session, entry, args.anyway)? {
         return Ok(Outcome::Failed);

@@ -14,11 +14,7 @@ fn forwards_arguments_to_xtask_unchanged() {
     );
     fs::create_dir_all(fixture.path("crates/xtask")).unwrap();
     fixture.stub("authors", &[Stub::PrintArguments, Stub::Exit(1)]);
-    for words in [
-        &["verify", "02", "--pools", "3"][..],
-        &["verify", "--help"],
-        &["new-design", "99-x"],
-    ] {
+    for words in [&["verify", "02", "--pools", "3"][..], &["verify", "--help"]] {
         let result = fixture.learn(words);
         assert_eq!(
             (result.code, result.out.trim()),

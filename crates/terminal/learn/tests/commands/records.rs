@@ -109,7 +109,6 @@ fn results_are_not_shown_before_a_commit() {
     assert_eq!(fixture.learn(&["lab", "02", "--anyway", "--parameters"]).out, knobs.out);
     assert_eq!(knobs.code, 0);
     assert!(knobs.out.contains("hedge_after"), "{}", knobs.out);
-    assert_eq!(fixture.learn(&["lab", "02", "--knobs"]).out, knobs.out, "an alias");
     assert_eq!(fixture.calls(), 0, "nothing is even compiled");
     // A commit made in the book counts too.
     let text = fixture.answer("[10, 20]").replace("first = []", "first = [10, 20]");

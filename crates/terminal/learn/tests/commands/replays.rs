@@ -190,15 +190,9 @@ fn a_failure_without_a_run_gets_no_replay_of_another_test() {
 }
 
 #[test]
-fn a_test_can_be_chosen_by_its_released_name() {
+fn a_test_can_be_chosen_by_name() {
     let (fixture, tests) = fixture(&[], &[0], &run(None));
-    let result = fixture.learn(&[
-        "replay",
-        "02/operate",
-        "--anyway",
-        "--test",
-        "cuts_the_tail_of_an_ordinary_day",
-    ]);
+    let result = fixture.learn(&["replay", "02/operate", "--anyway", "--test", &tests[0]]);
     assert_eq!(result.code, 0, "{}{}", result.out, result.err);
     assert!(page(&fixture, &tests[0], 5).contains("✓ Passes"));
 }
