@@ -9,7 +9,8 @@ use design_schema::scorecard::{CLAIM_TEST, Claim, Compared};
 use feedback::claim::{in_unit, outcome, parse_interval};
 use judge::report::Measurement;
 use judge::worksheet::Side;
-use workbook::claims::{self, Claims, Committed};
+use workbook::claims::{Claims, Committed};
+use workbook::migrate;
 use workbook::progress::StepRecord;
 use workbook::runner;
 use workbook::steps::{StepId, Target};
@@ -54,7 +55,7 @@ pub(crate) fn status(session: &Session, at: StepId, record: &StepRecord) -> Resu
     let entry = session.catalogue.entry(at);
     let answer = session.workspace.exercise(&entry.folder).join(entry.file(at.step));
     let source = workbook::read_text(&answer).unwrap_or_default();
-    Ok(Some(if claims::came_with_pass(record, !record.is_open(), &source) {
+    Ok(Some(if migrate::pass_includes_claim(record, &source) {
         Status::Committed(solved.clone())
     } else {
         Status::Due

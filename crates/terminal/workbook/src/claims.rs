@@ -2,7 +2,6 @@
 //!
 //! The file is stored with the answers rather than in `.learn/`, so that it is submitted for grading with them.
 
-use crate::progress::StepRecord;
 use anyhow::{Context, Result, bail, ensure};
 use cli_support::files::{self, Lock};
 use design_schema::manifest::StepKind;
@@ -93,19 +92,6 @@ impl Claims {
     }
 }
 
-/// Whether a claim counts without an entry in the file, because before 0.6.0 a step only passed with its claim.
-///
-/// Either the record or the answer's source can show that. `passes_now` covers a clone, which has no record.
-pub fn came_with_pass(record: &StepRecord, passes_now: bool, source: &str) -> bool {
-    let has_passed = record.solved.is_some() || record.before_reset.is_some();
-    (has_passed && !record.solved_without_claim) || ((has_passed || passes_now) && has_three_part_claim(source))
-}
-
-fn has_three_part_claim(source: &str) -> bool {
-    let mut code = source.lines().filter_map(|line| line.split("//").next());
-    code.any(|line| line.contains("reverses_when"))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -145,13 +131,5 @@ mod tests {
             assert!(format!("{error:#}").contains(cause), "{error:#}");
             assert_eq!(fs::read_to_string(&path).unwrap(), text);
         }
-    }
-
-    #[test]
-    fn a_starter_has_no_three_part_claim() {
-        assert!(!has_three_part_claim(
-            "/// `reverses_when`\nfn claim() -> Claim { todo!() }"
-        ));
-        assert!(has_three_part_claim("Claim { reverses_when: (Quantity::Price, 11.6) }"));
     }
 }

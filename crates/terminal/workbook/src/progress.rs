@@ -1,5 +1,6 @@
 //! The learner's progress, stored in one TOML file that is updated atomically under a lock.
 
+use crate::migrate;
 use anyhow::{Context, Result, bail};
 use cli_support::files::{self, Lock};
 pub use design_schema::scorecard::Best;
@@ -57,7 +58,7 @@ pub struct StepRecord {
     /// The learner chose to see the solution before the step was solved.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub solution_shown: bool,
-    /// The step was solved with its claim still to come. Before 0.6.0, solving a step included its claim.
+    /// The step was solved with its claim still to come. See [`migrate::pass_includes_claim`].
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub solved_without_claim: bool,
     /// The best result on each objective among the learner's passing answers.
@@ -123,22 +124,6 @@ impl DesignRecord {
 }
 
 impl Progress {
-    /// Updates the keys of best results, which start with a test's name.
-    fn with_current_test_names(mut self) -> Progress {
-        for (step, record) in &mut self.steps {
-            let design = step.split('/').next().unwrap_or_default();
-            let renamed = |(key, best): (String, Best)| match key.split_once('/') {
-                Some((test, rest)) => (
-                    format!("{}/{rest}", crate::compat::current_test_name(design, test)),
-                    best,
-                ),
-                None => (key, best),
-            };
-            record.best = std::mem::take(&mut record.best).into_iter().map(renamed).collect();
-        }
-        self
-    }
-
     /// The record of a step.
     pub fn step(&self, key: &str) -> StepRecord {
         self.steps.get(key).cloned().unwrap_or_default()
@@ -270,9 +255,11 @@ fn parse(bytes: &[u8]) -> Result<Progress, String> {
     if head.schema != SCHEMA {
         return Ok(Progress { schema: head.schema, ..Progress::default() });
     }
-    toml::from_str(text)
-        .map(Progress::with_current_test_names)
-        .map_err(short)
+    let mut progress: Progress = toml::from_str(text).map_err(short)?;
+    for (step, record) in &mut progress.steps {
+        migrate::rename_best_results(step, &mut record.best);
+    }
+    Ok(progress)
 }
 
 #[cfg(test)]

@@ -1,6 +1,6 @@
 //! Reads `worksheet.toml` and records first commits in it, preserving the learner's comments and layout.
 
-mod comments;
+pub(crate) mod comments;
 mod edit;
 #[cfg(test)]
 mod proptests;
@@ -9,7 +9,7 @@ mod values;
 pub use comments::{Rewording, with_current_wording};
 pub use values::{commit_as, first_commits, with_values};
 
-use crate::backup;
+use crate::migrate;
 use crate::progress::DesignRecord;
 use crate::steps::Entry;
 use crate::workspace::Workspace;
@@ -76,7 +76,7 @@ impl WorksheetFile {
     /// Restores first commits that are missing or differ from the progress file, and returns their question IDs. A
     /// first commit is permanent, even if the worksheet is edited or replaced.
     pub fn restore_first_commits(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
-        let mut back = self.restore_questions(entry, recorded)?;
+        let mut back = migrate::restore_replaced_questions(self, entry, recorded)?;
         let lost: Vec<(String, Interval)> = self
             .sheet
             .answers
@@ -91,25 +91,6 @@ impl WorksheetFile {
         }
         back.extend(lost.into_iter().map(|(id, _)| id));
         Ok(back)
-    }
-
-    /// Restores committed questions that a newer starter has replaced, after backing up the file.
-    fn restore_questions(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
-        let mut first = first_commits(entry, None, recorded);
-        first.retain(|(id, _)| self.sheet.answer(id).is_none());
-        if first.is_empty() {
-            return Ok(Vec::new());
-        }
-        let mut sheet = self.sheet.clone();
-        commit_as(&mut sheet, entry, &first, None);
-        let text = with_values(&self.text, &sheet, entry)
-            .context("the worksheet has no fields for the questions in your first commit; nothing was changed")?;
-        if let Some(exercise) = self.path.parent() {
-            backup::save(exercise, &self.path, self.text.as_bytes())?;
-        }
-        save(&self.path, &text)?;
-        (self.text, self.sheet) = (text, sheet);
-        Ok(first.into_iter().map(|(id, _)| id).collect())
     }
 
     /// The number of answered questions, committed or not.

@@ -316,6 +316,29 @@ fn a_three_part_claim_counts_as_committed() {
 }
 
 #[test]
+fn an_old_answer_that_no_longer_compiles_keeps_its_file_and_its_points() {
+    let fixture = Fixture::new();
+    let answer = "pub fn claim() -> Claim { Claim { reverses_when: (Quantity::Leaves, NO_BOUND) } }\n";
+    let progress = format!("schema = 1\n[steps.'{DESIGN}/operate']\ntries = 2\nsolved = '2026-03-04T05:06:07Z'\n");
+    fs::write(fixture.exercise(OPERATE), answer).unwrap();
+    fs::create_dir_all(fixture.path(".learn")).unwrap();
+    fs::write(fixture.path(".learn/progress.toml"), &progress).unwrap();
+    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    let report = || fixture.learn(&["report", "--format", "csv"]).out;
+    let before = report();
+    assert!(before.contains("02/operate,operate,solved"), "{before}");
+
+    for command in [&["check", "02/operate"][..], &["check", "02", "--all"]] {
+        let out = fixture.learn(command).out;
+        assert!(out.contains("does not compile"), "{out}");
+        assert_eq!(fs::read_to_string(fixture.exercise(OPERATE)).unwrap(), answer);
+        assert_eq!(fixture.progress(), progress);
+    }
+    assert_eq!(report(), before);
+    assert_eq!(claim_points(&fixture), 3);
+}
+
+#[test]
 fn a_best_result_stored_under_a_released_test_name_is_kept() {
     let (fixture, _) = checked(Role::Reference);
     let current = fixture.progress();

@@ -1,22 +1,11 @@
 //! The comment that asks each question in a worksheet: `# Axis: wording (unit)`, just above its table.
 
+use crate::migrate;
 use anyhow::{Context, Result, ensure};
 use judge::worksheet::{Axis, Item, Question};
 
 /// The widest line of a comment, in characters.
 const WIDTH: usize = 100;
-
-/// Units in released worksheets, each with the name that `design.toml` now has for it. Renaming one is not worth a
-/// merge conflict in every learner's clone.
-const RENAMED_UNITS: [(&str, &str); 7] = [
-    ("answers", "responses"),
-    ("for each 1", "times"),
-    ("min", "service-minutes"),
-    ("per 100", "retries"),
-    ("per s", "sales/s"),
-    ("slots", "workers"),
-    ("tries/s", "attempts/s"),
-];
 
 /// A worksheet can add this to a question's wording. It is not in `design.toml`, which the Evaluate page itself shows.
 const SEE_THE_PAGE: &str = " (“Before you start”, on the Evaluate page, describes this scenario in full.)";
@@ -41,7 +30,7 @@ struct Comment {
 }
 
 /// Formats a question as a wrapped comment, with `wording` as its text.
-pub(super) fn lines(question: &Question, wording: &str) -> Vec<String> {
+pub(crate) fn lines(question: &Question, wording: &str) -> Vec<String> {
     let mut lines = Vec::new();
     let mut line = String::from("#");
     for word in format!("{}: {wording} ({})", question.axis.words(), question.unit).split_ascii_whitespace() {
@@ -130,7 +119,7 @@ fn read(lines: &[String], question: &Question) -> Option<Comment> {
 }
 
 fn is_unit_of(question: &Question, unit: &str) -> bool {
-    unit == question.unit || RENAMED_UNITS.contains(&(unit, &question.unit))
+    unit == question.unit || migrate::is_renamed_unit(unit, &question.unit)
 }
 
 fn capitalised(text: &str) -> String {

@@ -1,9 +1,10 @@
-//! Writes a worksheet's values into existing TOML, handling questions that changed between releases.
+//! Writes a worksheet's values into existing TOML.
 
-use super::{comments, edit};
+use super::edit;
+use crate::migrate;
 use crate::progress::DesignRecord;
 use crate::steps::Entry;
-use judge::worksheet::{Answer, FreeText, Interval, Item, Sheet, asked, ever};
+use judge::worksheet::{Answer, FreeText, Interval, Sheet, asked, ever};
 use std::slice::from_ref;
 use toml_edit::{DocumentMut, TableLike, Value};
 
@@ -43,36 +44,12 @@ pub fn commit_as(
     replaced
 }
 
-/// Rewrites table headers and their comments to match the question versions that `sheet` uses.
-fn with_questions(text: &str, sheet: &Sheet, questions: &[Item]) -> String {
-    let mut lines: Vec<String> = text.split('\n').map(String::from).collect();
-    for (q, wanted) in questions.iter().zip(sheet.asked(questions)) {
-        for other in ever(from_ref(q)).filter(|o| o.id != wanted.id) {
-            let head = format!("[answers.{}]", other.id);
-            let Some(at) = lines.iter().position(|l| l.starts_with(&head)) else {
-                continue;
-            };
-            lines[at] = lines[at].replacen(&other.id, &wanted.id, 1);
-            let from = lines[..at]
-                .iter()
-                .rposition(|l| !l.starts_with('#'))
-                .map_or(0, |n| n + 1);
-            // Find the question by its axis and unit, because its wording differs between releases.
-            let (axis, unit) = (format!("# {}:", other.axis.words()), format!("({})", other.unit));
-            let first = (from..at).find(|n| lines[*n].starts_with(&axis));
-            let last = (from..at).rfind(|n| lines[*n].trim_end().ends_with(&unit));
-            if let Some((first, last)) = first.zip(last).filter(|(first, last)| first <= last) {
-                lines.splice(first..=last, comments::lines(wanted, &wanted.text));
-            }
-        }
-    }
-    lines.join("\n")
-}
-
 /// Writes all of `sheet` into `text`, preserving comments and order. `None` if a needed key is missing or a value is
 /// invalid.
 pub fn with_values(text: &str, sheet: &Sheet, entry: &Entry) -> Option<String> {
-    let mut document: DocumentMut = with_questions(text, sheet, &entry.manifest.questions).parse().ok()?;
+    let mut document: DocumentMut = migrate::with_questions_of(text, sheet, &entry.manifest.questions)
+        .parse()
+        .ok()?;
     for a in &sheet.answers {
         let row = document.get_mut("answers")?.get_mut(&a.id)?.as_table_like_mut()?;
         update(row, "answer", edit::interval(a.answer));
