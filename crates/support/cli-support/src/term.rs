@@ -1,9 +1,9 @@
 //! Terminal output with colour, hyperlinks and wrapping, falling back to plain text when redirected.
 
-pub use crate::wrap::{bind_units, display_width};
+pub use crate::wrap::{bind_units, display_width, wrap};
 
 use crate::capture;
-use crate::wrap::chunks;
+use crate::wrap::wrap_chunks;
 use anstyle::{AnsiColor, Style};
 use std::env;
 use std::io::{self, BufRead, IsTerminal, Write};
@@ -156,14 +156,14 @@ impl Term {
             .iter()
             .map(|(mark, _, text)| wide(mark) + display_width(text))
             .max();
-        let room = self.fits(2 + display_width(shown) + 4 + 3 + longest.unwrap_or(0));
+        let fits = self.fits(2 + display_width(shown) + 4 + 3 + longest.unwrap_or(0));
         let mut out = String::new();
-        if !room {
+        if !fits {
             out += &format!("  {}\n", self.file(path, shown));
         }
         for (mark, line, text) in lines {
             let space = if mark.is_empty() { "" } else { " " };
-            let head = if room {
+            let head = if fits {
                 format!("  {mark}{space}{}   ", self.file(path, &format!("{shown}:{line:<3}")))
             } else {
                 format!("    {mark}{space}{}   ", self.file(path, &format!("line {line:<3}")))
@@ -197,30 +197,16 @@ impl Term {
 
     fn wrap_lines(&self, head: &str, indent: usize, text: &str, continuation: &str) -> String {
         let pad = indent.saturating_sub(display_width(head));
-        let mut out = format!("{head}{}", " ".repeat(pad));
-        let room = if self.terminal {
+        let width = if self.terminal {
             self.width.saturating_sub(indent + continuation.len()).max(20)
         } else {
             usize::MAX
         };
         // The label may be wider than the indent.
-        let mut column = display_width(head).saturating_sub(indent);
-        for (i, word) in chunks(text).iter().enumerate() {
-            let wide = display_width(word);
-            if i > 0 && column + 1 + wide > room {
-                out.push_str(continuation);
-                out.push('\n');
-                out.push_str(&" ".repeat(indent));
-                column = 0;
-            } else if i > 0 {
-                out.push(' ');
-                column += 1;
-            }
-            out.push_str(word);
-            column += wide;
-        }
-        out.push('\n');
-        out
+        let overhang = display_width(head).saturating_sub(indent);
+        let lines = wrap_chunks(text, width.saturating_sub(overhang), width);
+        let body = lines.join(&format!("{continuation}\n{:indent$}", ""));
+        format!("{head}{:pad$}{body}\n", "")
     }
 }
 

@@ -1,9 +1,31 @@
-//! Line-breaking rules that keep numbers with their units, and display width.
+//! Wraps text, with line-breaking rules that keep numbers with their units.
 
-use unicode_width::UnicodeWidthStr;
+pub use textwrap::core::display_width;
+
+use textwrap::core::Word;
+use textwrap::wrap_algorithms::wrap_first_fit;
+use textwrap::{Options, WordSplitter};
+
+/// Breaks text at spaces into lines of at most `width` columns. A longer word stays whole, and blank text has no lines.
+pub fn wrap(text: &str, width: usize) -> Vec<String> {
+    let options = Options::new(width)
+        .break_words(false)
+        .word_splitter(WordSplitter::NoHyphenation);
+    let lines = textwrap::wrap(text, options).into_iter();
+    lines.filter(|line| !line.is_empty()).map(String::from).collect()
+}
+
+/// Like [`wrap`], but breaks only between [`chunks`], and the first line has its own width.
+pub(crate) fn wrap_chunks(text: &str, first_width: usize, width: usize) -> Vec<String> {
+    let chunks: Vec<_> = chunks(text).into_iter().map(|chunk| chunk + " ").collect();
+    let words: Vec<_> = chunks.iter().map(|chunk| Word::from(chunk)).collect();
+    let join = |line: &[Word]| line.iter().map(|word| word.word).collect::<Vec<_>>().join(" ");
+    let lines = wrap_first_fit(&words, &[first_width as f64, width as f64]);
+    lines.into_iter().map(join).collect()
+}
 
 /// Splits text into unbreakable chunks: words, numbers with their units, and options with their values.
-pub(crate) fn chunks(text: &str) -> Vec<String> {
+fn chunks(text: &str) -> Vec<String> {
     let breaks = |c: char| c.is_whitespace() && !matches!(c, '\u{a0}' | '\u{202f}');
     let mut out: Vec<String> = Vec::new();
     let mut words = text.split(breaks).filter(|w| !w.is_empty()).peekable();
@@ -50,22 +72,6 @@ fn is_unit(word: &str) -> bool {
     bare == "%" || bare == "×" || (bare.chars().count() <= 12 && bare.starts_with(char::is_alphabetic))
 }
 
-/// The display width of text, ignoring colour and hyperlink escape sequences.
-pub fn display_width(text: &str) -> usize {
-    let mut rest = text;
-    let mut columns = 0;
-    while let Some(at) = rest.find('\x1b') {
-        columns += rest[..at].width();
-        rest = &rest[at..];
-        let end = match rest.strip_prefix("\x1b]") {
-            Some(address) => address.find("\x1b\\").map(|i| i + 4),
-            None => rest.find(|c: char| c.is_ascii_alphabetic()).map(|i| i + 1),
-        };
-        rest = &rest[end.unwrap_or(rest.len())..];
-    }
-    columns + rest.width()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -87,6 +93,13 @@ mod tests {
             assert_eq!(chunks(text), want, "{text}");
         }
         assert_eq!(bind_units("freeze after 28 s, then"), "freeze after 28\u{a0}s, then");
+    }
+
+    #[test]
+    fn a_line_breaks_only_at_an_ordinary_space() {
+        assert_eq!(wrap("a read-only replica", 6), ["a", "read-only", "replica"]);
+        assert_eq!(wrap("in 12\u{a0}ms", 6), ["in", "12\u{a0}ms"]);
+        assert!(wrap(" ", 6).is_empty());
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! Lays out a table as columns or, if its cells are too long for that, as one record per row.
 
 use super::layout::styled;
-use cli_support::term::{Term, Tone, display_width};
+use cli_support::term::{Term, Tone, display_width, wrap};
 
 const GAP: &str = "  ";
 /// A cell that needs more lines than this is prose, which reads better at full width.
@@ -18,10 +18,6 @@ pub(super) fn lay_out(term: &Term, rows: &[Vec<String>]) -> String {
         return String::new();
     };
     columns(term, rows).unwrap_or_else(|| records(term, head, body))
-}
-
-fn wrap(cell: &str, width: usize) -> Vec<String> {
-    figures::text::wrap(cell, width as f64, |text| display_width(text) as f64)
 }
 
 fn longest_word(cell: &str) -> usize {

@@ -31,16 +31,10 @@ struct Comment {
 
 /// Formats a question as a wrapped comment, with `wording` as its text.
 pub(crate) fn lines(question: &Question, wording: &str) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut line = String::from("#");
-    for word in format!("{}: {wording} ({})", question.axis.words(), question.unit).split_ascii_whitespace() {
-        if line.chars().count() + 1 + word.chars().count() > WIDTH {
-            lines.push(std::mem::replace(&mut line, "#".into()));
-        }
-        line.extend([" ", word]);
-    }
-    lines.push(line);
-    lines
+    let text = format!("{}: {wording} ({})", question.axis.words(), question.unit);
+    let text = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+    let lines = cli_support::term::wrap(&text, WIDTH - "# ".len());
+    lines.iter().map(|line| format!("# {line}")).collect()
 }
 
 /// Rewrites the comments that differ from `questions`, adds any that are missing, and lists the changes of wording.

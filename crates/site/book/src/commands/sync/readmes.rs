@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 
 /// Separates what the author wrote from what is generated.
 const MARKER: &str = "<!-- `cargo book sync` generates the rest of this file from the book's sources. -->";
-const WIDTH: f64 = 100.0;
+const WIDTH: usize = 100;
 
 pub(super) fn plan(
     root: &Path,
@@ -113,7 +113,7 @@ fn brief(
 /// Wraps a paragraph or a list item, unless a break would change its meaning.
 fn wrap(line: &str) -> String {
     let indent = list_marker(line).map_or(0, |marker| marker.len() + 1);
-    let lines = figures::text::wrap(line, WIDTH - indent as f64, |text| text.chars().count() as f64);
+    let lines = cli_support::term::wrap(line, WIDTH - indent);
     let starts_block = |line: &String| list_marker(line).is_some() || line.starts_with(['#', '>', '|']);
     if line.starts_with(['|', '#', ' ']) || lines.iter().skip(1).any(starts_block) {
         return format!("{line}\n");
