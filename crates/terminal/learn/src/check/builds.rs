@@ -48,7 +48,7 @@ pub(super) fn build_one(
     ];
     let printer = DiagnosticPrinter::default();
     let progress = |messages: &[Message]| {
-        printer.print_new(messages, &|| {});
+        printer.print_new(messages, cli_support::term::relay);
         progress();
     };
     let Some(output) = Build::new(&workspace.root, &[package], &arguments).run(&progress, stop)? else {
@@ -71,7 +71,7 @@ pub(super) fn build_one(
 pub(super) fn build(
     workspace: &Workspace,
     wanted: &[(String, Name)],
-    bar: &Bar<'_>,
+    bar: &Bar,
     stop: &dyn Fn() -> bool,
 ) -> Result<Option<Builds>> {
     let packages: BTreeSet<&str> = wanted.iter().map(|(package, _)| package.as_str()).collect();
@@ -83,7 +83,7 @@ pub(super) fn build(
     let printer = DiagnosticPrinter::default();
     // Cargo builds a named test in every selected package that has one, so some may not be wanted.
     let progress = |messages: &[Message]| {
-        printer.print_new(messages, &|| bar.clear());
+        printer.print_new(messages, |text| bar.relay(text));
         let built = messages.iter().filter(|m| m.executable.is_some()).map(name_of);
         bar.update(built.filter(|name| wanted.iter().any(|(_, w)| w == name)).count());
     };
@@ -119,11 +119,10 @@ struct DiagnosticPrinter {
 }
 
 impl DiagnosticPrinter {
-    fn print_new(&self, messages: &[Message], clear_line: &dyn Fn()) {
+    fn print_new(&self, messages: &[Message], print: impl Fn(&str)) {
         for text in messages.iter().filter_map(|m| m.message.as_ref()?.rendered.as_ref()) {
             if self.printed.borrow_mut().insert(text.clone()) {
-                clear_line();
-                cli_support::term::relay(text);
+                print(text);
             }
         }
     }
