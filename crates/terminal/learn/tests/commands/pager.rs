@@ -33,16 +33,16 @@ fn the_pager_gets_its_arguments_and_the_page_in_the_terminals_width_and_colours(
     let fixture = with_less();
     let path = fixture.path("fake/less");
     for (settings, call) in [
-        (&[][..], "pager [-R] LESS=FRX"),
-        (&[("PAGER", "less")], "pager [-R] LESS=FRX"),
+        (&[][..], "pager [] LESS=FRX"),
+        (&[("PAGER", "less")], "pager [] LESS=FRX"),
         (
             &[("PAGER", "cat | less -i 'a b'"), ("LESS", "S")],
-            "pager [-R -i a b] LESS=S",
+            "pager [-i a b] LESS=-R S",
         ),
-        (&[("PAGER", "less -S"), ("LESS", "-i")], "pager [-R -S] LESS=-i"),
+        (&[("PAGER", "less -S"), ("LESS", "-i")], "pager [-S] LESS=-R -i"),
         (
             &[("PAGER", path.to_str().unwrap()), ("LESS", "-i")],
-            "pager [-R] LESS=-i",
+            "pager [] LESS=-R -i",
         ),
     ] {
         for page in ["debrief", "discuss"] {
@@ -61,10 +61,13 @@ fn the_pager_gets_its_arguments_and_the_page_in_the_terminals_width_and_colours(
 }
 
 #[test]
-fn another_pager_gets_no_escape_sequences() {
+fn no_color_gives_the_pager_plain_text() {
     let fixture = Fixture::new();
     fixture.script("fake/more", "#!/bin/sh\ncat > \"$FAKE/paged\"\n");
-    assert_eq!(start(&fixture, &DEBRIEF, &[("PAGER", "more")]).wait_for_exit(), 0);
+    assert_eq!(
+        start(&fixture, &DEBRIEF, &[("PAGER", "more"), ("NO_COLOR", "1")]).wait_for_exit(),
+        0
+    );
     let paged = fs::read_to_string(fixture.path("fake/paged")).unwrap();
     assert!(paged.contains(LAST_LINE) && !paged.contains('\x1b'), "{paged}");
 }
