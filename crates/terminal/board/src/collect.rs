@@ -74,8 +74,8 @@ impl Search {
     /// Adds a path from the command line, reporting any problem with it.
     fn named(&mut self, path: &Path) {
         match fs::metadata(path) {
-            Ok(there) if there.is_dir() => self.folder(path),
-            Ok(there) => self.file(path, there.is_file()),
+            Ok(metadata) if metadata.is_dir() => self.folder(path),
+            Ok(metadata) => self.file(path, metadata.is_file()),
             Err(e) => self.skip(path, &read_error(&e)),
         }
     }
@@ -107,8 +107,8 @@ impl Search {
                 let lower = name.to_string_lossy().to_lowercase();
                 let toml = lower.ends_with(".toml") || lower.ends_with(".toml.txt");
                 match fs::metadata(&path) {
-                    Ok(there) if there.is_dir() => waiting.push(path),
-                    Ok(there) if toml => self.file(&path, there.is_file()),
+                    Ok(metadata) if metadata.is_dir() => waiting.push(path),
+                    Ok(metadata) if toml => self.file(&path, metadata.is_file()),
                     Err(e) if toml => self.skip(&path, &read_error(&e)),
                     _ => {}
                 }

@@ -1,6 +1,6 @@
 //! Renders the board as Markdown, with tables instead of figures.
 
-use super::page::{instructions, missing, sheets, title};
+use super::page::{instructions, missing, title, worksheet_counts};
 use super::question::{Quote, Responses};
 use super::{Board, MARK};
 use cli_support::text::markdown as plain;
@@ -15,7 +15,7 @@ pub(crate) fn markdown(board: &Board) -> String {
     }
     for section in &board.sections {
         let title = format!("{} {}", section.entry.number(), section.entry.manifest.title);
-        let _ = write!(out, "\n## {}\n\n{}.\n", plain(&title), sheets(section));
+        let _ = write!(out, "\n## {}\n\n{}.\n", plain(&title), worksheet_counts(section));
         for asked in &section.asked {
             question(&mut out, asked);
         }

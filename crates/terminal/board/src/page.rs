@@ -63,7 +63,7 @@ pub(crate) fn instructions(board: &Board) -> [String; 2] {
 }
 
 /// Describes how many worksheets there are and how many are committed.
-pub(crate) fn sheets(section: &Section) -> String {
+pub(crate) fn worksheet_counts(section: &Section) -> String {
     let all = section.people.len();
     let open = match all - section.committed {
         0 => "all committed".to_owned(),
@@ -142,7 +142,7 @@ fn design(out: &mut String, section: &Section) {
         "<section class=\"design\" id=\"design-{number}\">\n<h2>{}</h2>",
         heading(section)
     );
-    let _ = writeln!(out, "<p class=\"how\">{}.</p>", sheets(section));
+    let _ = writeln!(out, "<p class=\"how\">{}.</p>", worksheet_counts(section));
     for asked in &section.asked {
         question(out, asked, &asked.figures(), "");
     }

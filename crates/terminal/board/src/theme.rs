@@ -55,13 +55,15 @@ fn coloured(dark: bool) -> String {
         .replace("var(--font-code, ui-monospace, monospace)", "ui-monospace, monospace")
         .replace("var(--font-ui, system-ui, sans-serif)", "system-ui, sans-serif");
     for declaration in TOKENS.split("--").skip(1) {
-        let Some((name, (light, night))) = declaration.split_once(": light-dark(").and_then(|(name, rest)| {
-            let (pair, _) = rest.split_once(')')?;
-            Some((name, pair.split_once(", ")?))
-        }) else {
+        let Some((name, (light_value, dark_value))) =
+            declaration.split_once(": light-dark(").and_then(|(name, rest)| {
+                let (pair, _) = rest.split_once(')')?;
+                Some((name, pair.split_once(", ")?))
+            })
+        else {
             continue;
         };
-        css = css.replace(&format!("var(--{name})"), if dark { night } else { light });
+        css = css.replace(&format!("var(--{name})"), if dark { dark_value } else { light_value });
     }
     css
 }

@@ -102,7 +102,7 @@ fn list(session: &Session, all: &[Exercise]) -> Result<Outcome> {
             label(drill.spec.kind)
         );
         // A right diagnosis is not an attempt until it has a repair.
-        let state = if record.tries == 0 && exercise.is_started() {
+        let state = if record.attempts == 0 && exercise.is_started() {
             "in progress".into()
         } else {
             show::state(&record, false)

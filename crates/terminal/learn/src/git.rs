@@ -14,12 +14,12 @@ pub(crate) fn git(root: &Path, arguments: &[&str]) -> Result<String, String> {
     if done.status.success() {
         return Ok(String::from_utf8_lossy(&done.stdout).trim_end().to_owned());
     }
-    let said = String::from_utf8_lossy(&done.stderr);
-    let said: Vec<&str> = said.lines().map(str::trim).filter(|l| !l.is_empty()).collect();
-    Err(if said.is_empty() {
+    let stderr = String::from_utf8_lossy(&done.stderr);
+    let stderr: Vec<&str> = stderr.lines().map(str::trim).filter(|l| !l.is_empty()).collect();
+    Err(if stderr.is_empty() {
         format!("git {} failed with {}", arguments.join(" "), done.status)
     } else {
-        said.join(" ")
+        stderr.join(" ")
     })
 }
 

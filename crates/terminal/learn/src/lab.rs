@@ -344,11 +344,11 @@ mod tests {
             }],
             overrides: Ok(Vec::new()),
         };
-        let said = |pairs: &[(&str, &str)]| validate_names(&lab, pairs).err().map(|e| e.to_string());
-        assert_eq!(said(&[("leaves", "3"), ("hedge_after", "18")]), None);
-        assert!(said(&[("leaves", "3"), ("leaves", "3")]).unwrap().contains("twice"));
-        assert!(said(&[("leavs", "3")]).unwrap().contains("did you mean leaves?"));
-        assert_eq!(said(&[("dance", "3")]), None, "the simulator lists what there is");
+        let error = |pairs: &[(&str, &str)]| validate_names(&lab, pairs).err().map(|e| e.to_string());
+        assert_eq!(error(&[("leaves", "3"), ("hedge_after", "18")]), None);
+        assert!(error(&[("leaves", "3"), ("leaves", "3")]).unwrap().contains("twice"));
+        assert!(error(&[("leavs", "3")]).unwrap().contains("did you mean leaves?"));
+        assert_eq!(error(&[("dance", "3")]), None, "the simulator lists what there is");
         assert_eq!(to_arguments(&pairs(&["a = b".into()]).unwrap()), ["a=b"]);
         for name in ["every-leaf-slow", "Every leaf slow"] {
             assert_eq!(find_scenario(&lab, name).unwrap().name, "every leaf slow");

@@ -44,7 +44,8 @@ struct Row<'a> {
     day_step: bool,
     state: &'static str,
     solved: Option<String>,
-    tries: u32,
+    #[serde(rename = "tries")]
+    attempts: u32,
     hints: u32,
     current: bool,
 }
@@ -93,13 +94,13 @@ fn document(session: &Session, design: Option<usize>) -> Result<String> {
                 kind: step.kind,
                 minutes: step.minutes,
                 day_step: step.kind == catalogue.entry(at).manifest.day_step,
-                state: match (&record.solved, record.tries) {
+                state: match (&record.solved, record.attempts) {
                     (Some(_), _) => "solved",
                     (None, 0) => "open",
                     (None, _) => "begun",
                 },
                 solved: record.solved,
-                tries: record.tries,
+                attempts: record.attempts,
                 hints: record.hints,
                 current: current == Some(at),
             }

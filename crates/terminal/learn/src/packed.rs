@@ -37,12 +37,12 @@ pub(crate) fn matching(workspace: &Workspace, wanted: impl Fn(&Path) -> bool) ->
             let name = PathBuf::from(file.file_path().try_normalize()?.as_ref());
             if wanted(&name) {
                 // The entries are not compressed.
-                let held = zip.get_entry(file.wayfinder())?.data();
+                let contents = zip.get_entry(file.wayfinder())?.data();
                 ensure!(
-                    rawzip::crc32(held) == file.crc32(),
+                    rawzip::crc32(contents) == file.crc32(),
                     "a file in the archive failed its checksum"
                 );
-                packed.insert(workspace.root.join(name), held.to_vec());
+                packed.insert(workspace.root.join(name), contents.to_vec());
             }
         }
         Ok(packed)
@@ -52,17 +52,17 @@ pub(crate) fn matching(workspace: &Workspace, wanted: impl Fn(&Path) -> bool) ->
 
 /// Writes the files, backing up any that differ in case they contain notes.
 pub(crate) fn extract(exercise: &Path, packed: &Packed) -> Result<()> {
-    for (path, held) in packed {
+    for (path, contents) in packed {
         match files::read_if_exists(path)? {
-            Some(there) if there == *held => continue,
-            Some(there) => {
+            Some(existing) if existing == *contents => continue,
+            Some(existing) => {
                 let name = format!("solution_{}", path.file_name().unwrap_or_default().to_string_lossy());
-                backup::save(exercise, Path::new(&name), &there)?;
+                backup::save(exercise, Path::new(&name), &existing)?;
             }
             // If this fails, the write reports the error.
             None => drop(fs::create_dir_all(path.parent().unwrap_or(path))),
         }
-        files::write_atomically(path, held)?;
+        files::write_atomically(path, contents)?;
     }
     Ok(())
 }

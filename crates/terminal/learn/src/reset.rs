@@ -49,7 +49,7 @@ fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> 
         .catalogue
         .of_design(target.design())
         .find(|at| entry.file(at.step) == file);
-    let back = restore_starter(session, entry, file)?;
+    let result = restore_starter(session, entry, file)?;
     let again = match at {
         Some(at) => mark_unsolved(session, at)?,
         None => false,
@@ -59,7 +59,7 @@ fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> 
     let name = at.map_or(String::new(), |at| {
         session.term.tone(Tone::Strong, &session.catalogue.short(at)) + "  "
     });
-    let mut out = match &back {
+    let mut out = match &result {
         ResetResult::WasPristine => {
             let text = format!("nothing to reset: {shown} already matches the starter");
             session.term.hang(&name, 2, &text)
@@ -69,14 +69,14 @@ fn reset_file(session: &Session, target: Target, entry: &Entry, file: &Path) -> 
             session.term.hang(&name, 2, &text)
         }
     };
-    if let ResetResult::Restored { kept, notes } = &back {
+    if let ResetResult::Restored { kept, notes } = &result {
         if let Some(kept) = kept {
             let shown = session.workspace.display_path(kept);
-            let back = backup::restore_command(&session.workspace, kept);
+            let command = backup::restore_command(&session.workspace, kept);
             out += &session
                 .term
                 .labelled("  your version     ", &session.term.file(kept, &shown));
-            out += &session.term.labelled_command("  to restore it    ", &back);
+            out += &session.term.labelled_command("  to restore it    ", &command);
         }
         for note in notes {
             out += &session.term.hang("", 2, note);
@@ -122,17 +122,17 @@ fn restore_starter(session: &Session, entry: &Entry, file: &Path) -> Result<Rese
     let exercise = session.workspace.exercise(&entry.folder);
     let path = exercise.join(file);
     let starter = workbook::read_text(&session.workspace.pristine(&entry.folder).join(file))?;
-    let there = files::read_if_exists(&path)?;
+    let existing = files::read_if_exists(&path)?;
     let mut notes = Vec::new();
     let wanted = if file == Path::new("worksheet.toml") {
-        with_first_commits(session, entry, &starter, there.as_deref(), &mut notes)?
+        with_first_commits(session, entry, &starter, existing.as_deref(), &mut notes)?
     } else {
         starter.clone()
     };
-    if there.as_deref().is_some_and(|t| same_text(t, &wanted)) {
+    if existing.as_deref().is_some_and(|t| same_text(t, &wanted)) {
         return Ok(ResetResult::WasPristine);
     }
-    let own = there.filter(|t| !same_text(t, &starter));
+    let own = existing.filter(|t| !same_text(t, &starter));
     let kept = own.map(|own| backup::save(&exercise, &path, &own)).transpose()?;
     files::write_atomically(&path, &wanted)?;
     Ok(ResetResult::Restored { kept, notes })
@@ -143,11 +143,11 @@ fn with_first_commits(
     session: &Session,
     entry: &Entry,
     starter: &str,
-    there: Option<&[u8]>,
+    existing: Option<&[u8]>,
     notes: &mut Vec<String>,
 ) -> Result<String> {
     let remembered = session.store.read()?.design(&entry.folder);
-    let old = there.map(|bytes| {
+    let old = existing.map(|bytes| {
         Sheet::read(
             &String::from_utf8_lossy(bytes),
             &entry.folder,

@@ -19,15 +19,15 @@ pub(crate) fn state(record: &StepRecord, is_claim_due: bool) -> String {
     let mut state = match &record.solved {
         Some(when) => {
             let day = when.split('T').next().unwrap_or(when);
-            format!("solved {day}{}", if record.fallen { ", now failing" } else { "" })
+            format!("solved {day}{}", if record.now_failing { ", now failing" } else { "" })
         }
-        None if record.tries > 0 => "in progress".to_owned(),
+        None if record.attempts > 0 => "in progress".to_owned(),
         None => "not started".to_owned(),
     };
     if is_claim_due {
         state += ", claim due";
     }
-    for (count, noun) in [(record.tries, "attempt"), (record.hints, "hint")] {
+    for (count, noun) in [(record.attempts, "attempt"), (record.hints, "hint")] {
         if count > 0 {
             state += &format!(", {}", cli_support::text::plural(count as usize, noun));
         }
@@ -37,7 +37,7 @@ pub(crate) fn state(record: &StepRecord, is_claim_due: bool) -> String {
 
 /// The symbol before a step or drill in a list.
 pub(crate) fn mark(session: &Session, record: &StepRecord, is_current: bool) -> String {
-    if record.fallen {
+    if record.now_failing {
         session.term.tone(Tone::Bad, "✗")
     } else if record.solved.is_some() {
         session.term.tone(Tone::Good, "✓")
@@ -149,14 +149,14 @@ fn open_at(session: &Session, at: StepId) -> Result<(PathBuf, usize)> {
 
 /// The line number and message of each `todo!` outside a comment.
 fn todos(text: &str) -> Vec<(usize, String)> {
-    let said = |line: &str| {
+    let message = |line: &str| {
         let code = line.split("//").next()?;
         let rest = code.split_once("todo!")?.1;
         Some(rest.split('"').nth(1).unwrap_or_default().to_owned())
     };
     text.lines()
         .enumerate()
-        .filter_map(|(i, l)| said(l).map(|what| (i + 1, what)))
+        .filter_map(|(i, l)| message(l).map(|what| (i + 1, what)))
         .collect()
 }
 

@@ -28,22 +28,22 @@ fn state(session: &Session, design: usize) -> Result<Outcome> {
     let entry = &session.catalogue.entries[design];
     let disk = WorksheetFile::read(&session.workspace, entry)?;
     let questions = disk.sheet.asked(&entry.manifest.questions);
-    let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
+    let problems = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
     let shown = session.workspace.display_path(&disk.path);
     let column_width = questions.iter().map(|q| q.id.chars().count()).max().unwrap_or(0);
     let head = format!("{}  {}", entry.number(), entry.manifest.title);
     let mut out = format!("{}\n\n", session.term.tone(Tone::Strong, &head));
     let mut lines = Vec::new();
     for (a, q) in disk.sheet.answers.iter().zip(&questions) {
-        let refused = refusals.iter().find_map(|r| r.strip_prefix(&format!("{}: ", q.id)));
+        let problem = problems.iter().find_map(|r| r.strip_prefix(&format!("{}: ", q.id)));
         // A tick would suggest that the answer is correct, so use words.
-        let state = match (a.first, a.answer, refused) {
+        let state = match (a.first, a.answer, problem) {
             (Some(_), _, _) => "committed",
             (None, None, _) => "blank",
             (None, Some(_), Some(_)) => "invalid",
             (None, Some(_), None) => "answered",
         };
-        let says = match (a.first, a.answer, refused) {
+        let summary = match (a.first, a.answer, problem) {
             (Some(first), None, _) => format!("{} at first commit; now blank", with_unit(first, &q.unit)),
             (Some(first), Some(now), _) if now != first => {
                 format!(
@@ -59,17 +59,17 @@ fn state(session: &Session, design: usize) -> Result<Outcome> {
         lines.push((
             "",
             disk.line_of(&q.id),
-            format!("{:<column_width$}  {state:<9}  {says}", q.id),
+            format!("{:<column_width$}  {state:<9}  {summary}", q.id),
         ));
     }
     out += &session.term.diagnostics(&disk.path, &shown, &lines);
     // Before a commit, invalid answers count as unanswered.
-    let standing = if disk.committed() {
+    let answered = if disk.committed() {
         disk.answered_count()
     } else {
-        questions.len() - refusals.len()
+        questions.len() - problems.len()
     };
-    let count = format!("{standing} of {} questions answered", questions.len());
+    let count = format!("{answered} of {} questions answered", questions.len());
     let number = entry.number();
     let committed = session.store.read()?.design(&entry.folder).committed;
     let end = match (disk.committed(), committed) {
@@ -77,25 +77,25 @@ fn state(session: &Session, design: usize) -> Result<Outcome> {
             let day = when.as_deref().map_or("earlier", |w| w.split('T').next().unwrap_or(w));
             let judges = format!("; run `cargo learn check {number}/predict` to score it");
             let judges = if when.is_none() { judges } else { String::new() };
-            match standing {
+            match answered {
                 0 => format!("committed {day}; the answers are now blank{judges}"),
                 _ => format!("{count}; committed {day}{judges}"),
             }
         }
-        (false, _) if refusals.is_empty() => {
+        (false, _) if problems.is_empty() => {
             format!("{count}, not committed; run `cargo learn check {number}/predict` to commit the worksheet")
         }
         (false, _) => format!("{count}; complete the blank or invalid answers before you commit"),
     };
     out += &format!("\n{}", session.term.hang("", 2, &end));
-    if !disk.committed() && !refusals.is_empty() {
+    if !disk.committed() && !problems.is_empty() {
         out += &session.term.hang("", 2, ZERO_RULE);
     }
     if disk.committed()
-        && standing > 0
-        && let Some(unsaid) = worksheet::blank_fields_note(&disk.sheet)
+        && answered > 0
+        && let Some(note) = worksheet::blank_fields_note(&disk.sheet)
     {
-        out += &session.term.tone(Tone::Faint, &session.term.hang("", 2, &unsaid));
+        out += &session.term.tone(Tone::Faint, &session.term.hang("", 2, &note));
     }
     say(&out);
     let (catalogue, progress) = (&session.catalogue, session.store.read()?);
@@ -125,10 +125,10 @@ pub(crate) fn with_unit(Interval { low, high }: Interval, unit: &str) -> String 
 /// Merges an exported worksheet into the local one.
 fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome> {
     let questions = &entry.manifest.questions;
-    let refused = || format!("{} was not imported, so nothing was changed", file.display());
-    let text = workbook::read_text(file).with_context(refused)?;
+    let not_imported = || format!("{} was not imported, so nothing was changed", file.display());
+    let text = workbook::read_text(file).with_context(not_imported)?;
     let text = plain_blanks(&text);
-    let mut wanted = worksheet::parse(&text, entry).with_context(refused)?;
+    let mut wanted = worksheet::parse(&text, entry).with_context(not_imported)?;
     // The book exports invalid input as a comment.
     let as_typed = text.lines().filter_map(|line| Some(line.split_once("# as typed: ")?.1));
 
@@ -158,7 +158,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
         .into_iter()
         .find_map(|base| worksheet::with_values(base, &wanted, entry))
         .ok_or_else(|| anyhow!("its values cannot be saved: every interval needs two finite numbers"))
-        .with_context(refused)?;
+        .with_context(not_imported)?;
 
     // Reformatting an ambiguous number would silently pick one reading.
     let still = wanted.refusals_in(&new, questions);
@@ -167,7 +167,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
         .into_iter()
         .find(|r| !still.contains(r))
     {
-        return Err(anyhow!(doubt)).with_context(refused);
+        return Err(anyhow!(doubt)).with_context(not_imported);
     }
 
     let shown = session.workspace.display_path(&path);
@@ -197,11 +197,11 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
     let mut out = session.term.hang("", 0, &text);
     if let Some(kept) = kept {
         let at = session.workspace.display_path(&kept);
-        let back = backup::restore_command(&session.workspace, &kept);
+        let command = backup::restore_command(&session.workspace, &kept);
         out += &session
             .term
             .labelled("  previous version  ", &session.term.file(&kept, &at));
-        out += &session.term.labelled_command("  to restore it     ", &back);
+        out += &session.term.labelled_command("  to restore it     ", &command);
         if old.is_none() && own.is_empty() {
             let text =
                 "the previous version could not be read; if it had a first commit, that is now only in the saved copy";

@@ -4,11 +4,11 @@ use std::path::{Path, PathBuf};
 
 /// The worksheet and source files, in order, relative to an exercise or starter folder.
 pub fn list(folder: &Path) -> Vec<PathBuf> {
-    let sheet = PathBuf::from("worksheet.toml");
-    let sheet = folder.join(&sheet).is_file().then_some(sheet);
+    let worksheet = PathBuf::from("worksheet.toml");
+    let worksheet = folder.join(&worksheet).is_file().then_some(worksheet);
     let sources = rust_files(&folder.join("src")).into_iter();
     let sources = sources.map(|file| Path::new("src").join(file.file_name().unwrap_or_default()));
-    sheet.into_iter().chain(sources).collect()
+    worksheet.into_iter().chain(sources).collect()
 }
 
 /// The Rust files in a folder, sorted by name.

@@ -35,12 +35,13 @@ pub struct Progress {
     designs: BTreeMap<String, DesignRecord>,
 }
 
-/// Progress on one step. The field names are part of the file format.
+/// Progress on one step. The serialised names are part of the file format.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct StepRecord {
     /// Attempts up to the first pass.
-    pub tries: u32,
+    #[serde(rename = "tries")]
+    pub attempts: u32,
     /// Hash of the last answer checked. Checking it again does not count as an attempt.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub answer: String,
@@ -50,8 +51,8 @@ pub struct StepRecord {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub solved: Option<String>,
     /// The step was solved, but the latest answer fails.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub fallen: bool,
+    #[serde(rename = "fallen", skip_serializing_if = "std::ops::Not::not")]
+    pub now_failing: bool,
     /// The original `solved` time, held from a reset until the step is solved again.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub before_reset: Option<String>,
@@ -72,11 +73,11 @@ impl StepRecord {
     /// Attempts after the first pass are not counted.
     pub fn record_verdict(&mut self, passed: bool, answer: String, now: impl FnOnce() -> String) -> bool {
         if self.solved.is_some() {
-            self.fallen = !passed;
+            self.now_failing = !passed;
             return false;
         }
-        if self.before_reset.is_none() && (self.tries == 0 || self.answer != answer) {
-            self.tries += 1;
+        if self.before_reset.is_none() && (self.attempts == 0 || self.answer != answer) {
+            self.attempts += 1;
             self.answer = answer;
         }
         if passed {
@@ -88,14 +89,14 @@ impl StepRecord {
 
     /// Whether the step still needs work.
     pub fn is_open(&self) -> bool {
-        self.solved.is_none() || self.fallen
+        self.solved.is_none() || self.now_failing
     }
 
     /// Marks the step unsolved, keeping its attempts, hints and original completion time.
     pub fn reset(&mut self) {
         if let Some(when) = self.solved.take() {
             self.before_reset = Some(when);
-            self.fallen = false;
+            self.now_failing = false;
         }
     }
 }
@@ -273,7 +274,7 @@ mod tests {
         store
             .update(|p| {
                 let step = p.step_mut(key);
-                step.tries += 1;
+                step.attempts += 1;
                 step.solved = Some("2026-01-01T00:00:00Z".into());
             })
             .unwrap();
@@ -289,7 +290,7 @@ mod tests {
             .update(|p| p.design_mut("a").first.insert("busy".into(), [5.0, 20.5]))
             .unwrap();
         let p = store.read().unwrap();
-        assert_eq!((p.step("a/b").tries, p.step("a/b").solved.is_some()), (1, true));
+        assert_eq!((p.step("a/b").attempts, p.step("a/b").solved.is_some()), (1, true));
         assert_eq!(p.design("a").first["busy"], [5.0, 20.5]);
     }
 
@@ -299,7 +300,7 @@ mod tests {
         assert!(!step.record_verdict(false, "a".into(), || unreachable!()));
         assert!(
             !step.record_verdict(false, "a".into(), || unreachable!()),
-            "the same answer is no new try"
+            "the same answer is not a new attempt"
         );
         assert!(step.record_verdict(true, "b".into(), || "first".into()));
         assert!(
@@ -307,7 +308,7 @@ mod tests {
             "it was solved already"
         );
         let solved = step.clone();
-        assert_eq!((solved.tries, solved.solved.as_deref()), (2, Some("first")));
+        assert_eq!((solved.attempts, solved.solved.as_deref()), (2, Some("first")));
         step.reset();
         step.reset();
         assert_eq!(step.solved, None);
@@ -327,7 +328,7 @@ mod tests {
         .unwrap();
         let step = store.read().unwrap().step("a/b");
         assert_eq!(
-            (step.tries, step.solved.as_deref(), step.solution_shown),
+            (step.attempts, step.solved.as_deref(), step.solution_shown),
             (2, Some("x"), false)
         );
     }
@@ -359,7 +360,7 @@ mod tests {
         let text = "schema = 2\nsteps = \"other\"\n";
         fs::write(store.file(), text).unwrap();
         assert!(store.read().unwrap_err().to_string().contains("schema = 2"));
-        assert!(store.update(|p| p.step_mut("x").tries += 1).is_err());
+        assert!(store.update(|p| p.step_mut("x").attempts += 1).is_err());
         assert_eq!(fs::read_to_string(store.file()).unwrap(), text);
     }
 
@@ -386,11 +387,11 @@ mod tests {
                 s.spawn(|| {
                     let store = Store::new(folder.path());
                     for _ in 0..25 {
-                        store.update(|p| p.step_mut("a/b").tries += 1).unwrap();
+                        store.update(|p| p.step_mut("a/b").attempts += 1).unwrap();
                     }
                 });
             }
         });
-        assert_eq!(Store::new(folder.path()).read().unwrap().step("a/b").tries, 100);
+        assert_eq!(Store::new(folder.path()).read().unwrap().step("a/b").attempts, 100);
     }
 }

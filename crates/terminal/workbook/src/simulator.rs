@@ -54,8 +54,8 @@ impl Simulator {
 
     /// The simulated result for each question, in its unit, or NaN if there is none.
     pub fn truths<'q>(&self, entry: &Entry, questions: impl IntoIterator<Item = &'q Question>) -> Result<Vec<f64>> {
-        let told: Vec<Truth> = self.query(&["truths", &entry.number()], &[])?;
-        let of = |id: &str| told.iter().find(|t| t.id == id)?.value.parse().ok();
+        let truths: Vec<Truth> = self.query(&["truths", &entry.number()], &[])?;
+        let of = |id: &str| truths.iter().find(|t| t.id == id)?.value.parse().ok();
         Ok(questions.into_iter().map(|q| of(&q.id).unwrap_or(f64::NAN)).collect())
     }
 

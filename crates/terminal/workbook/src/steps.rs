@@ -327,12 +327,12 @@ mod tests {
     fn duplicate_design_numbers_are_rejected() {
         let [first, second] = [0, 1].map(|i| designs::DESIGNS[i].manifest_toml);
         let error = Catalogue::all_in(clone_with(&[first, second, first]).path()).err();
-        let said = error.expect("one number, two designs").to_string();
+        let message = error.expect("one number, two designs").to_string();
         assert!(
-            said.contains("two designs have number 01") && said.contains("design.toml"),
-            "{said}"
+            message.contains("two designs have number 01") && message.contains("design.toml"),
+            "{message}"
         );
-        assert_eq!(said.lines().count(), 1);
+        assert_eq!(message.lines().count(), 1);
     }
 
     #[test]
@@ -340,10 +340,10 @@ mod tests {
         let [first, second] = [0, 1].map(|i| designs::DESIGNS[i].manifest_toml);
         let broken = second.replacen("number = ", "nubmer = ", 1);
         let error = Catalogue::all_in(clone_with(&[first, &broken]).path()).err();
-        let said = format!("{:#}", error.expect("an unknown key"));
+        let message = format!("{:#}", error.expect("an unknown key"));
         assert!(
-            said.contains("fix crates/designs/design_1/design.toml") && said.contains("nubmer"),
-            "{said}"
+            message.contains("fix crates/designs/design_1/design.toml") && message.contains("nubmer"),
+            "{message}"
         );
     }
 
@@ -354,13 +354,13 @@ mod tests {
             entries.iter().map(|e| e.manifest.number).collect::<Vec<_>>()
         };
         assert_eq!(numbers("04, fan-out-search,08"), [2, 4, 8]);
-        let said = Catalogue::chosen(&source_root(), "02,97")
+        let message = Catalogue::chosen(&source_root(), "02,97")
             .err()
             .expect("no such design")
             .to_string();
         assert!(
-            said.contains("no design \"97\"") && said.contains("DSR_DESIGNS=02,04"),
-            "{said}"
+            message.contains("no design \"97\"") && message.contains("DSR_DESIGNS=02,04"),
+            "{message}"
         );
     }
 

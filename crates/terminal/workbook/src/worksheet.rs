@@ -76,7 +76,7 @@ impl WorksheetFile {
     /// Restores first commits that are missing or differ from the progress file, and returns their question IDs. A
     /// first commit is permanent, even if the worksheet is edited or replaced.
     pub fn restore_first_commits(&mut self, entry: &Entry, recorded: &DesignRecord) -> Result<Vec<String>> {
-        let mut back = migrate::restore_replaced_questions(self, entry, recorded)?;
+        let mut restored = migrate::restore_replaced_questions(self, entry, recorded)?;
         let lost: Vec<(String, Interval)> = self
             .sheet
             .answers
@@ -89,8 +89,8 @@ impl WorksheetFile {
         if !lost.is_empty() {
             self.write_first(entry, &lost)?;
         }
-        back.extend(lost.into_iter().map(|(id, _)| id));
-        Ok(back)
+        restored.extend(lost.into_iter().map(|(id, _)| id));
+        Ok(restored)
     }
 
     /// The number of answered questions, committed or not.
@@ -327,9 +327,9 @@ mod tests {
             "no reason given for busy, off; left blank in [verdict]: strongest, swap, decision, reverses_when (you will get more out of the debrief if you fill these in)"
         );
         sheet.answers.iter_mut().for_each(|a| a.reason = "why".into());
-        let said = || "so".to_owned();
+        let text = || "so".to_owned();
         sheet.verdict =
-            FreeText { strongest: said(), weakest: said(), swap: said(), decision: said(), reverses_when: said() };
+            FreeText { strongest: text(), weakest: text(), swap: text(), decision: text(), reverses_when: text() };
         assert_eq!(blank_fields_note(&sheet), None);
     }
 

@@ -33,11 +33,11 @@ pub(crate) fn run(arguments: &[String]) -> i32 {
     if path("builds-all").exists() {
         return build_every_exercise();
     }
-    if path("refuses").exists() {
+    if path("compile-error").exists() {
         eprintln!("error[E0425]: \x1b[1mno such name\x1b[0m");
         return finish(false);
     }
-    if path("lost").exists() {
+    if path("no-package").exists() {
         eprintln!("error: no such package");
         return FAILED;
     }

@@ -122,17 +122,17 @@ fn precheck(session: &Session, at: StepId, sheets: &mut BTreeMap<String, Sheet>)
     }
     let short = session.catalogue.short(at);
     let read = WorksheetFile::read(&session.workspace, entry).and_then(|mut disk| {
-        let back = disk.restore_first_commits(entry, &session.store.read()?.design(&entry.folder))?;
-        Ok((disk, back))
+        let restored = disk.restore_first_commits(entry, &session.store.read()?.design(&entry.folder))?;
+        Ok((disk, restored))
     });
     let disk = match read {
-        Ok((disk, back)) => {
-            if !back.is_empty() {
+        Ok((disk, restored)) => {
+            if !restored.is_empty() {
                 say(&worksheet::restored_message(
                     &session.term,
                     &short,
                     &session.workspace.display_path(&disk.path),
-                    &back,
+                    &restored,
                 ));
             }
             disk
@@ -144,14 +144,14 @@ fn precheck(session: &Session, at: StepId, sheets: &mut BTreeMap<String, Sheet>)
         return Ok(None);
     }
     let questions = &entry.manifest.questions;
-    let refusals = disk.sheet.refusals_in(&disk.text, questions).len();
-    let note = if refusals == 0 {
+    let unanswered = disk.sheet.refusals_in(&disk.text, questions).len();
+    let note = if unanswered == 0 {
         format!("every question is answered; run `cargo learn check {short}` to commit")
     } else {
         // Invalid answers count as unanswered.
         format!(
             "{} of {} questions answered",
-            questions.len() - refusals,
+            questions.len() - unanswered,
             questions.len()
         )
     };
@@ -202,11 +202,11 @@ fn run(
                     let i = next.fetch_add(1, Ordering::SeqCst);
                     programs.get(i).map(|p| (i, p))
                 } {
-                    let begun = Instant::now();
+                    let started = Instant::now();
                     let folder = session.workspace.exercise(&session.catalogue.entry(*at).folder);
                     let ended = || stopped.load(Ordering::SeqCst);
                     let ran = runner::run_without_diagnosis(program.path(), &folder, &ended);
-                    if ended() || send.send((i, ran, begun.elapsed())).is_err() {
+                    if ended() || send.send((i, ran, started.elapsed())).is_err() {
                         return;
                     }
                 }

@@ -38,7 +38,7 @@ pub(crate) struct Draft {
     at: StepId,
     disk: WorksheetFile,
     /// Why each blank or invalid answer cannot be committed, as `id: reason`.
-    refusals: Vec<String>,
+    problems: Vec<String>,
     /// The questions of an incomplete worksheet that the page has already committed.
     partly_committed: Vec<String>,
 }
@@ -52,23 +52,23 @@ impl Draft {
         let entry = session.catalogue.entry(at);
         let mut disk = WorksheetFile::read(&session.workspace, entry)?;
         let remembered = session.store.read()?.design(&entry.folder);
-        let back = disk.restore_first_commits(entry, &remembered)?;
-        if !back.is_empty() {
+        let restored = disk.restore_first_commits(entry, &remembered)?;
+        if !restored.is_empty() {
             let (short, shown) = (session.catalogue.short(at), session.workspace.display_path(&disk.path));
-            say(&worksheet::restored_message(&session.term, &short, &shown, &back));
+            say(&worksheet::restored_message(&session.term, &short, &shown, &restored));
         }
-        let refusals = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
-        let partly_committed = if refusals.is_empty() {
+        let problems = disk.sheet.refusals_in(&disk.text, &entry.manifest.questions);
+        let partly_committed = if problems.is_empty() {
             Vec::new()
         } else {
             record_partial_commit(session, entry, &disk.sheet)?
         };
-        Ok(Some(Draft { at, disk, refusals, partly_committed }))
+        Ok(Some(Draft { at, disk, problems, partly_committed }))
     }
 
     /// Whether every question has a valid answer.
     pub(crate) fn is_complete(&self) -> bool {
-        self.refusals.is_empty()
+        self.problems.is_empty()
     }
 
     /// Whether [`Draft::commit`] would freeze nothing new.
@@ -96,7 +96,7 @@ impl Draft {
     /// Invalid answers count as unanswered.
     fn answered(&self, session: &Session) -> String {
         let questions = session.catalogue.entry(self.at).manifest.questions.len();
-        format!("{} of {questions} questions answered", questions - self.refusals.len())
+        format!("{} of {questions} questions answered", questions - self.problems.len())
     }
 
     /// Lists what is missing or, if nothing is, what a commit would freeze.
@@ -108,7 +108,7 @@ impl Draft {
             let rows = answers.filter_map(|(a, q)| Some((a.id.as_str(), with_unit(a.judged()?, &q.unit))));
             (rows.collect(), worksheet::blank_fields_note(sheet))
         } else {
-            let parts = self.refusals.iter().map(|r| r.split_once(": ").unwrap_or((r, "")));
+            let parts = self.problems.iter().map(|r| r.split_once(": ").unwrap_or((r, "")));
             let note: String = match self.partly_committed.join(", ").as_str() {
                 "" => {
                     "Nothing is committed until you have answered every question with an interval, [low, high].".into()

@@ -29,7 +29,8 @@ const SCHEMA: u32 = 1;
 #[derive(Serialize)]
 struct Document<'a> {
     schema: u32,
-    holds: bool,
+    #[serde(rename = "holds")]
+    all_pass: bool,
     steps: Vec<Row<'a>>,
 }
 
@@ -41,8 +42,10 @@ struct Row<'a> {
     kind: StepKind,
     state: &'static str,
     tests: usize,
-    holding: usize,
-    tries: u32,
+    #[serde(rename = "holding")]
+    passing: usize,
+    #[serde(rename = "tries")]
+    attempts: u32,
     note: &'a str,
     verdict: Option<FailedTest<'a>>,
     scorecard: Vec<ScoredTest<'a>>,
@@ -59,7 +62,8 @@ struct ScoredTest<'a> {
 struct FailedTest<'a> {
     test: &'a str,
     kind: Kind,
-    belief: Option<&'a str>,
+    #[serde(rename = "belief")]
+    misconception: Option<&'a str>,
     observed: &'a str,
     assumes: &'a str,
     instead: &'a str,
@@ -76,7 +80,7 @@ struct FailedTest<'a> {
 pub(super) fn document(catalogue: &Catalogue, all: &[StepResult]) -> Result<String> {
     let document = Document {
         schema: SCHEMA,
-        holds: all.iter().all(|j| j.state == State::Passes),
+        all_pass: all.iter().all(|j| j.state == State::Passes),
         steps: all.iter().map(|judged| row(catalogue, judged)).collect(),
     };
     let text = serde_json::to_string_pretty(&document).context("the result cannot be written as JSON")?;
@@ -93,8 +97,8 @@ fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
         kind: catalogue.kind(judged.at),
         state: judged.state.word(),
         tests: judged.tests,
-        holding: judged.passing,
-        tries: judged.tries,
+        passing: judged.passing,
+        attempts: judged.attempts,
         note: &judged.note,
         scorecard: reports
             .map(|r| ScoredTest { test: &r.test, scenario: r.scenario.as_ref(), objectives: &r.objectives })
@@ -104,7 +108,7 @@ fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
             FailedTest {
                 test: &v.test,
                 kind: v.kind,
-                belief: v.belief.as_deref(),
+                misconception: v.belief.as_deref(),
                 observed: &v.observed,
                 assumes: &v.assumes,
                 instead: &v.instead,

@@ -70,12 +70,12 @@ pub(super) fn verdict_text(short: &str, judged: &StepResult) -> String {
 
 fn summary(session: &Session, all: &[StepResult]) -> String {
     let count = |is: fn(&StepResult) -> bool| all.iter().filter(|j| is(j)).count();
-    let holding = count(|j| j.state == State::Passes);
+    let passing = count(|j| j.state == State::Passes);
     let steps = if all.len() == 1 { "step" } else { "steps" };
     let mut parts = vec![format!(
-        "{holding} of {} {steps} {}",
+        "{passing} of {} {steps} {}",
         all.len(),
-        if holding == 1 { "passes" } else { "pass" }
+        if passing == 1 { "passes" } else { "pass" }
     )];
     let mut part = |n: usize, one: &str, many: &str| {
         if n > 0 {

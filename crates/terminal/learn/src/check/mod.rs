@@ -165,8 +165,8 @@ pub(crate) fn check(
         Format::Junit => term::print_document(&junit::document(&session.catalogue, &judged)),
         Format::Human => {}
     }
-    let holds = judged.iter().all(|j| j.state == State::Passes);
-    Ok(if holds { Outcome::Done } else { Outcome::Failed })
+    let passes = judged.iter().all(|j| j.state == State::Passes);
+    Ok(if passes { Outcome::Done } else { Outcome::Failed })
 }
 
 /// Checks steps in order, stopping at the first that does not pass.
@@ -196,9 +196,9 @@ fn in_order(
             Some(why) => unjudged(session, *at, State::NotCommitted, why)?,
             None => judge_step(session, *at, format, comparisons, &never)?.expect("nobody stops it"),
         };
-        let holds = judged.state == State::Passes;
+        let passes = judged.state == State::Passes;
         all.push(judged);
-        if !holds {
+        if !passes {
             return Ok(all);
         }
     }
@@ -342,8 +342,11 @@ fn judge_step(
         }
         show_output();
         recorded.context("the verdict is valid, but your progress could not be saved")?;
-        if judged.counted && judged.tries > 1 {
-            let text = format!("attempt {}; for a hint, run `cargo learn hint {short}`", judged.tries);
+        if judged.counted && judged.attempts > 1 {
+            let text = format!(
+                "attempt {}; for a hint, run `cargo learn hint {short}`",
+                judged.attempts
+            );
             let line = session.term.hang("", 2, &text);
             say(&format!("\n{}", session.term.tone(Tone::Faint, &line)));
         }
@@ -391,8 +394,8 @@ pub(crate) fn note(session: &Session, error: &anyhow::Error) -> String {
 
 /// The result for a step that did not run, with its attempt count.
 fn unjudged(session: &Session, at: StepId, state: State, note: String) -> Result<StepResult> {
-    let tries = session.store.read()?.step(&session.catalogue.key(at)).tries;
-    Ok(StepResult { tries, ..StepResult::not_run(at, state, note) })
+    let attempts = session.store.read()?.step(&session.catalogue.key(at)).attempts;
+    Ok(StepResult { attempts, ..StepResult::not_run(at, state, note) })
 }
 
 /// The headline for a step that passes.
@@ -401,13 +404,13 @@ pub(crate) fn passed_line(session: &Session, judged: &StepResult) -> String {
         1 => "the test passes".to_owned(),
         n => format!("all {n} tests pass"),
     };
-    let tries = if judged.counted && judged.tries > 1 {
-        format!(", after {} attempts", judged.tries)
+    let attempts = if judged.counted && judged.attempts > 1 {
+        format!(", after {} attempts", judged.attempts)
     } else {
         String::new()
     };
     format!(
-        "{} {}  {count}{tries}\n",
+        "{} {}  {count}{attempts}\n",
         session.term.tone(Tone::Good, "✓"),
         session.term.tone(Tone::Strong, &session.catalogue.short(judged.at))
     )

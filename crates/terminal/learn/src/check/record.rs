@@ -18,11 +18,11 @@ pub(super) fn record(session: &Session, all: &mut [StepResult], sheets: &BTreeMa
     let mut anything = sheets.keys().any(|folder| new_sheet(&progress, folder));
     for judged in all.iter_mut() {
         let before = progress.step(&session.catalogue.key(judged.at));
-        judged.tries = before.tries;
+        judged.attempts = before.attempts;
         if counts(judged) {
             last_check::record(&session.workspace, &session.answer_path(judged.at));
         }
-        let state_changed = before.fallen == (judged.state == State::Passes);
+        let state_changed = before.now_failing == (judged.state == State::Passes);
         let mut best = before.best.clone();
         keep_best(session, judged, &mut best);
         anything |= counts(judged) && (before.solved.is_none() || state_changed || best != before.best);
@@ -40,7 +40,7 @@ pub(super) fn record(session: &Session, all: &mut [StepResult], sheets: &BTreeMa
             } else {
                 p.step_mut_untracked(&key)
             };
-            let before = step.tries;
+            let before = step.attempts;
             let is_first_solve = step.solved.is_none() && step.before_reset.is_none();
             let answer = session.answer_path(judged.at);
             judged.just_solved =
@@ -49,8 +49,8 @@ pub(super) fn record(session: &Session, all: &mut [StepResult], sheets: &BTreeMa
                 step.solved_without_claim = session.catalogue.step(judged.at).claim.is_some();
             }
             keep_best(session, judged, &mut step.best);
-            judged.counted = step.tries > before;
-            judged.tries = step.tries;
+            judged.counted = step.attempts > before;
+            judged.attempts = step.attempts;
         }
         for (folder, sheet) in sheets {
             if new_sheet(p, folder) {

@@ -65,7 +65,7 @@ pub(crate) struct StepResult {
     /// Number of passing tests.
     pub(crate) passing: usize,
     /// Recorded attempts, including this one.
-    pub(crate) tries: u32,
+    pub(crate) attempts: u32,
     /// Whether this run counted as an attempt.
     pub(crate) counted: bool,
     /// Whether this run changed the step to solved.
@@ -120,7 +120,7 @@ impl StepResult {
             state,
             tests: 0,
             passing: 0,
-            tries: 0,
+            attempts: 0,
             counted: false,
             just_solved: false,
             observed: Vec::new(),

@@ -28,12 +28,12 @@ impl Run {
         stop: &dyn Fn() -> bool,
     ) -> Result<Option<Run>> {
         let folder = session.workspace.exercise(&session.catalogue.entry(at).folder);
-        let begun = Instant::now();
+        let started = Instant::now();
         let ran = runner::run_without_diagnosis(program.path(), &folder, stop)?;
         if ran.stopped {
             return Ok(None);
         }
-        let mut result = StepResult::of_run(session, at, &ran, begun.elapsed())?;
+        let mut result = StepResult::of_run(session, at, &ran, started.elapsed())?;
         // If the progress cannot be read, `record` reports that.
         let progress = session.store.read().unwrap_or_default();
         let earlier_best = progress.step(&session.catalogue.key(at)).best;

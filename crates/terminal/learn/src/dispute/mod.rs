@@ -28,13 +28,13 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
     if session.catalogue.kind(at) == StepKind::Predict {
         let mut disk = WorksheetFile::read(&session.workspace, entry)?;
         // Use the recorded commit, as `check` does.
-        let back = disk.restore_first_commits(entry, &session.store.read()?.design(&entry.folder))?;
-        if !back.is_empty() {
+        let restored = disk.restore_first_commits(entry, &session.store.read()?.design(&entry.folder))?;
+        if !restored.is_empty() {
             say(&worksheet::restored_message(
                 &session.term,
                 &short,
                 &session.workspace.display_path(&disk.path),
-                &back,
+                &restored,
             ));
         }
         if !disk.committed() {

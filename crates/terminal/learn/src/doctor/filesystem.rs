@@ -40,8 +40,8 @@ pub(super) fn disk_space() -> Vec<Diagnosis> {
 }
 
 fn disk_space_in(about: &'static str, folder: &Path, fix: &str) -> Diagnosis {
-    let there = folder.ancestors().find(|f| f.exists()).unwrap_or(Path::new("."));
-    match fs4::available_space(there) {
+    let existing = folder.ancestors().find(|f| f.exists()).unwrap_or(Path::new("."));
+    match fs4::available_space(existing) {
         Ok(free) => diagnose_space(about, free, &folder.display().to_string(), fix),
         Err(e) => Diagnosis::note(
             about,
@@ -105,12 +105,12 @@ pub(super) fn writable(session: &Session) -> Vec<Diagnosis> {
         }
     }
     let records = &session.workspace.records;
-    let there = if records.exists() {
+    let existing = if records.exists() {
         records.clone()
     } else {
         existing_ancestor(records)
     };
-    if let Err(e) = try_writing(&there) {
+    if let Err(e) = try_writing(&existing) {
         lines.push(Diagnosis::bad(
             about,
             format!(

@@ -182,7 +182,7 @@ fn rustc() -> std::ffi::OsString {
 /// Runs a tool with a timeout. Its output must fit in the pipe buffer.
 fn run_tool(command: &mut Command) -> Result<Output, String> {
     let name = command.get_program().to_string_lossy().into_owned();
-    let begun = Instant::now();
+    let started = Instant::now();
     let mut child = command
         .stdin(Stdio::null())
         .stdout(Stdio::piped())
@@ -190,7 +190,7 @@ fn run_tool(command: &mut Command) -> Result<Output, String> {
         .spawn()
         .map_err(|e| format!("{name} cannot be started: {e}"))?;
     while child.try_wait().map_err(|e| e.to_string())?.is_none() {
-        if begun.elapsed() > TIMEOUT {
+        if started.elapsed() > TIMEOUT {
             let _ = child.kill();
             let _ = child.wait();
             return Err(format!("{name} did not respond within {} s", TIMEOUT.as_secs()));

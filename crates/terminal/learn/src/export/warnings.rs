@@ -103,7 +103,7 @@ fn of_step(session: &Session, at: StepId, record: &StepRecord) -> Option<Warning
 }
 
 fn of_verdict(session: &Session, answer: &Path, record: &StepRecord, unchecked: Warning) -> Option<Warning> {
-    if (record.tries == 0 && record.solved.is_none()) || last_check::is_outdated(&session.workspace, answer) {
+    if (record.attempts == 0 && record.solved.is_none()) || last_check::is_outdated(&session.workspace, answer) {
         Some(unchecked)
     } else {
         record.is_open().then_some(Warning::Failing)

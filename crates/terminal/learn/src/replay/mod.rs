@@ -75,7 +75,7 @@ pub(crate) fn replay(session: &Session, at: StepId, args: &Args) -> Result<Outco
 /// Links to the same scenario and seed in the lab.
 struct Links {
     /// The URL and the command, or `None` if the lab cannot show this scenario.
-    there: Option<(String, String)>,
+    same_run: Option<(String, String)>,
     /// How the lab's version differs. May be empty.
     otherwise: String,
 }
@@ -83,7 +83,7 @@ struct Links {
 impl Links {
     fn new(session: &Session, at: StepId, lab: &Lab, seed: u64) -> Result<Links> {
         let entry = session.catalogue.entry(at);
-        let there = match &lab.knobs {
+        let same_run = match &lab.knobs {
             Some(knobs) => {
                 let knobs: Vec<String> = knobs.split_whitespace().map(str::to_owned).collect();
                 let typed: String = knobs.iter().map(|k| format!(" {k}")).collect();
@@ -96,7 +96,7 @@ impl Links {
             }
             None => None,
         };
-        Ok(Links { there, otherwise: lab.otherwise.clone() })
+        Ok(Links { same_run, otherwise: lab.otherwise.clone() })
     }
 }
 
@@ -158,7 +158,7 @@ fn report(session: &Session, at: StepId, recording: &Recording, links: Option<&L
     out.push('\n');
     out += &term.labelled("  page   ", &term.file(path, &shown));
     let Some(links) = links else { return out };
-    match &links.there {
+    match &links.same_run {
         Some((address, command)) => {
             out.push('\n');
             let text = "The lab runs this kind of scenario with built-in policies and its own duration. Open it in the book while `cargo book` is running, or run it in the terminal:";

@@ -149,13 +149,13 @@ fn figure(f: &Figure) -> String {
         }
         return out + "</ol>\n";
     }
-    let told = if f.table.head.len() == 3 && f.table.head[1] == figures::SpaceTime::HEAD[1] {
+    let class = if f.table.head.len() == 3 && f.table.head[1] == figures::SpaceTime::HEAD[1] {
         "told"
     } else {
         ""
     };
     out += "<details><summary>Data for this figure</summary>\n";
-    out += &table(&f.table, told);
+    out += &table(&f.table, class);
     out + "</details>\n</figure>\n"
 }
 
@@ -181,7 +181,7 @@ fn minimal_faults(least: &MinimalFailure) -> String {
 
 fn in_the_lab(links: &Links) -> String {
     let mut out = String::from("<h2>In the lab</h2>\n");
-    match &links.there {
+    match &links.same_run {
         Some((address, command)) => {
             let _ = writeln!(
                 out,

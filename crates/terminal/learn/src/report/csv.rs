@@ -27,7 +27,7 @@ pub(super) fn document(report: &Report) -> String {
                 s.kind.into(),
                 s.state.into(),
                 s.when.clone(),
-                s.tries.to_string(),
+                s.attempts.to_string(),
                 s.hints.to_string(),
                 if s.solution_first { "yes" } else { "no" }.into(),
                 s.points.to_string(),

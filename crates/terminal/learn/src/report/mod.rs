@@ -39,7 +39,8 @@ struct Row {
     state: &'static str,
     /// When it was solved, or committed.
     when: String,
-    tries: u32,
+    #[serde(rename = "tries")]
+    attempts: u32,
     hints: u32,
     /// The learner chose to see the solution before the step was solved.
     solution_first: bool,
@@ -140,7 +141,7 @@ fn row(short: String, step: &Step, done: &StepRecord, design: &DesignRecord) -> 
     let (state, when) = match (committed, done.solved.as_ref().or(done.before_reset.as_ref())) {
         (committed, Some(solved)) => ("solved", committed.unwrap_or(solved).clone()),
         (Some(committed), None) => ("committed", committed.clone()),
-        (None, None) if done.tries > 0 => ("begun", String::new()),
+        (None, None) if done.attempts > 0 => ("begun", String::new()),
         (None, None) => ("open", String::new()),
     };
     Row {
@@ -149,7 +150,7 @@ fn row(short: String, step: &Step, done: &StepRecord, design: &DesignRecord) -> 
         state,
         points: if when.is_empty() { 0 } else { step.minutes },
         when,
-        tries: done.tries,
+        attempts: done.attempts,
         hints: done.hints,
         solution_first: done.solution_shown,
         of: step.minutes,
@@ -166,7 +167,7 @@ fn claim_row(short: &str, status: Status) -> Row {
         kind: "claim",
         state,
         when,
-        tries: 0,
+        attempts: 0,
         hints: 0,
         solution_first: false,
         points,
@@ -200,7 +201,7 @@ fn human(term: &Term, report: &Report) -> String {
             if let Some((day, _)) = s.when.split_once('T') {
                 state += &format!(" {day}");
             }
-            for (n, one, many) in [(s.tries, "attempt", "attempts"), (s.hints, "hint", "hints")] {
+            for (n, one, many) in [(s.attempts, "attempt", "attempts"), (s.hints, "hint", "hints")] {
                 match n {
                     0 => {}
                     1 => state += &format!(", 1 {one}"),
@@ -248,7 +249,7 @@ mod tests {
     #[test]
     fn attempts_and_hints_are_free_and_a_commit_earns_points() {
         let when = Some("2026-01-02T03:04:05Z".to_owned());
-        let solved = StepRecord { tries: 9, hints: 3, solved: when.clone(), ..StepRecord::default() };
+        let solved = StepRecord { attempts: 9, hints: 3, solved: when.clone(), ..StepRecord::default() };
         let put_back = StepRecord { solved: None, before_reset: when, ..solved.clone() };
         let committed = DesignRecord { committed: Some("2026-01-01T00:00:00Z".into()), ..DesignRecord::default() };
         let nothing = (StepRecord::default(), DesignRecord::default());
@@ -262,7 +263,7 @@ mod tests {
         assert_eq!(of(operate, &put_back, &nothing.1), ("solved", 20));
         assert_eq!(of(operate, &nothing.0, &committed), ("open", 0));
         assert_eq!(
-            of(operate, &StepRecord { tries: 2, ..nothing.0.clone() }, &nothing.1),
+            of(operate, &StepRecord { attempts: 2, ..nothing.0.clone() }, &nothing.1),
             ("begun", 0)
         );
         assert_eq!(of(predict, &nothing.0, &committed), ("committed", 20));

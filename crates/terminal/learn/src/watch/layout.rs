@@ -145,9 +145,9 @@ fn position(above: usize, below: usize) -> String {
 /// A rule across the window, with `left` and `right` at its ends.
 fn status_row(left: &str, right: &str, width: usize) -> String {
     let right = if display_width(right) + 2 < width { right } else { "" };
-    let room = width.saturating_sub(display_width(right));
-    let left = fold(left, room).into_iter().next().unwrap_or_default();
-    let rule = match room.saturating_sub(display_width(&left)) {
+    let available = width.saturating_sub(display_width(right));
+    let left = fold(left, available).into_iter().next().unwrap_or_default();
+    let rule = match available.saturating_sub(display_width(&left)) {
         0 => String::new(),
         gap => format!(" {}", "─".repeat(gap - 1)),
     };

@@ -35,7 +35,7 @@ impl Reader {
     }
 
     /// Why the page is locked, if it is.
-    pub(super) fn refusal(&self) -> Option<String> {
+    pub(super) fn lock_notice(&self) -> Option<String> {
         let why = self.reading.gate.notice()?;
         Some(format!("{why} To read it now, run `{} --anyway`.", self.command))
     }

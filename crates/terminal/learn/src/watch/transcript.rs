@@ -63,7 +63,7 @@ pub(super) fn run<'a>(
             Wake::Key(key) if transcript.is_in_search && key != Key::Interrupt => transcript.skip_search(&key),
             Wake::Key(key) if Command::of(&key, Mode::Lines) == Some(Command::Quit) => return Ok(()),
             Wake::Key(key) if Command::of(&key, Mode::Lines) == Some(Command::Search) => {
-                transcript.refuse_search(&key)?;
+                transcript.reject_search(&key)?;
             }
             Wake::Key(key) if transcript.is_asking_about_hint => transcript.answer_about_hint(&key)?,
             Wake::Key(key) if transcript.asked.is_some() => transcript.answer(&key)?,
@@ -244,7 +244,7 @@ impl Transcript<'_> {
     }
 
     /// There is no page to search, but the letters after `/` must not run as commands.
-    fn refuse_search(&mut self, key: &Key) -> Result<()> {
+    fn reject_search(&mut self, key: &Key) -> Result<()> {
         // It also says no to any open question.
         if self.is_asking_about_hint {
             self.answer_about_hint(key)?;
@@ -276,7 +276,7 @@ impl Transcript<'_> {
         let (session, term) = (self.session, &self.session.term);
         let design = self.just_solved.unwrap_or(self.watcher.at().design);
         say(&match Reader::open(session, design, kind) {
-            Ok(reader) => match reader.refusal() {
+            Ok(reader) => match reader.lock_notice() {
                 Some(why) => term.hang("", 0, &why),
                 None => {
                     let answers = format!("{} --answers", reader.command);

@@ -204,7 +204,7 @@ fn without_a_verdict_there_is_nothing_to_dispute() {
         "{}",
         result.out
     );
-    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    fs::write(fixture.path("fake/compile-error"), "").unwrap();
     let result = fixture.learn(&["dispute", "02/operate"]);
     assert!(
         result.code == 1 && result.out.contains("does not compile"),

@@ -242,7 +242,7 @@ fn a_whole_design_stops_at_the_first_unsolved_step() {
 #[test]
 fn compiler_output_is_passed_through() {
     let fixture = Fixture::new();
-    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    fs::write(fixture.path("fake/compile-error"), "").unwrap();
     let result = fixture.learn(&["check", "02/operate"]);
     assert_eq!(result.code, 1);
     assert_eq!(result.err, "error[E0425]: \x1b[1mno such name\x1b[0m\n", "untouched");
@@ -253,9 +253,9 @@ fn compiler_output_is_passed_through() {
         "{}",
         result.out
     );
-    assert!(!fixture.path(".learn").exists(), "that was no try");
-    fs::remove_file(fixture.path("fake/refuses")).unwrap();
-    fs::write(fixture.path("fake/lost"), "").unwrap();
+    assert!(!fixture.path(".learn").exists(), "that was not an attempt");
+    fs::remove_file(fixture.path("fake/compile-error")).unwrap();
+    fs::write(fixture.path("fake/no-package"), "").unwrap();
     let result = fixture.learn(&["check", "02/operate"]);
     assert_eq!(result.code, 2);
     assert!(
@@ -284,7 +284,7 @@ fn a_todo_is_reported_as_not_written() {
         "{}",
         result.out
     );
-    assert!(!fixture.path(".learn").exists(), "that was no try");
+    assert!(!fixture.path(".learn").exists(), "that was not an attempt");
     let crash = todo.replace("not yet implemented: step 4", "attempt to subtract with overflow");
     fixture.stub_tests(&crash, 101, &[]);
     let result = fixture.learn(&["check", "02/operate"]);

@@ -30,7 +30,7 @@ fn shows_the_task_from_any_subfolder() {
 }
 
 #[test]
-fn an_unknown_name_is_refused_and_nothing_is_written() {
+fn an_unknown_name_is_rejected_and_nothing_is_written() {
     let fixture = Fixture::new();
     for (arguments, says) in [
         (&["check", "00"][..], "02 (fan-out-search)"),

@@ -258,7 +258,7 @@ fn unwritten_or_uncompilable_steps_have_no_replay() {
     let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
     assert_eq!(result.code, 1, "{}{}", result.out, result.err);
     assert!(result.out.contains("not written yet"), "{}", result.out);
-    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    fs::write(fixture.path("fake/compile-error"), "").unwrap();
     let result = fixture.learn(&["replay", "02/operate", "--anyway"]);
     assert_eq!(result.code, 1);
     assert!(

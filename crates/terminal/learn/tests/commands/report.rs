@@ -136,7 +136,7 @@ fn a_spreadsheet_gets_cells_and_no_formulas() {
 }
 
 #[test]
-fn a_record_of_another_version_is_refused() {
+fn a_record_of_another_version_is_rejected() {
     let fixture = fixture_with("");
     fs::write(fixture.path(".learn/progress.toml"), "schema = 99\n").unwrap();
     for format in ["human", "json", "csv"] {

@@ -323,7 +323,7 @@ fn an_old_answer_that_no_longer_compiles_keeps_its_file_and_its_points() {
     fs::write(fixture.exercise(OPERATE), answer).unwrap();
     fs::create_dir_all(fixture.path(".learn")).unwrap();
     fs::write(fixture.path(".learn/progress.toml"), &progress).unwrap();
-    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    fs::write(fixture.path("fake/compile-error"), "").unwrap();
     let report = || fixture.learn(&["report", "--format", "csv"]).out;
     let before = report();
     assert!(before.contains("02/operate,operate,solved"), "{before}");

@@ -153,16 +153,16 @@ fn a_resize_reflows_the_verdict_and_keeps_the_headline() {
 #[test]
 fn compiler_and_cargo_errors_appear_in_the_body_until_the_next_save() {
     let fixture = Fixture::new();
-    fs::write(fixture.path("fake/refuses"), "").unwrap();
+    fs::write(fixture.path("fake/compile-error"), "").unwrap();
     let mut t = watch(&fixture, &["watch", "02/operate"]);
     t.until(&["does not compile", "q quit"]);
     t.wait_for("compiler error", |t| t.rows()[2] == "error[E0425]: no such name");
 
-    fs::rename(fixture.path("fake/refuses"), fixture.path("fake/lost")).unwrap();
+    fs::rename(fixture.path("fake/compile-error"), fixture.path("fake/no-package")).unwrap();
     t.press("\r");
     t.until(&["cannot be checked", "error: no such package", "To reproduce"]);
 
-    fs::remove_file(fixture.path("fake/lost")).unwrap();
+    fs::remove_file(fixture.path("fake/no-package")).unwrap();
     fail(&fixture, "step4_operate", 0, "too slow");
     save(&fixture, OPERATE, "// fixed");
     t.wait_for("verdict alone", |t| {

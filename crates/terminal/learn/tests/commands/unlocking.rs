@@ -68,7 +68,7 @@ fn a_worksheet_that_was_finished_under_cargo_test_can_be_committed_on_the_spot()
 }
 
 #[test]
-fn a_refusal_names_what_is_in_the_way() {
+fn a_locked_page_names_what_blocks_it() {
     let fixture = Fixture::new();
     let refusal = |page| fixture.learn(&[page, "02"]).err;
     assert!(!refusal("debrief").contains("cargo test"));

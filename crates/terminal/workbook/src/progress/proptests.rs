@@ -20,20 +20,20 @@ fn step() -> impl Strategy<Value = StepRecord> {
         any::<bool>(),
     )
         .prop_map(
-            |(tries, answer, hints, solved, fallen, before_reset, solution_shown)| StepRecord {
-                tries,
+            |(attempts, answer, hints, solved, now_failing, before_reset, solution_shown)| StepRecord {
+                attempts,
                 answer,
                 hints,
                 solved,
-                fallen,
+                now_failing,
                 before_reset,
                 solution_shown,
-                solved_without_claim: tries % 2 == 0,
+                solved_without_claim: attempts % 2 == 0,
                 best: (0..hints.min(3))
                     .map(|n| {
                         (
                             format!("test/objective_{n}/lowest"),
-                            Best { value: f64::from(tries) / 7.0, error: 0.5, text: "1.2 s".into() },
+                            Best { value: f64::from(attempts) / 7.0, error: 0.5, text: "1.2 s".into() },
                         )
                     })
                     .collect(),

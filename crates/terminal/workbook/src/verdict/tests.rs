@@ -49,8 +49,8 @@ fn the_first_failing_test_of_the_file_is_shown() {
 #[test]
 fn a_pass_counts_its_tests() {
     let all = Ran { passed: true, ..ran("test alpha ... ok\ntest m::zeta ... ok\n", vec![]) };
-    let holds = Finding::Passes { tests: 2, observed: vec![] };
-    assert_eq!(find(&all, "02-x", "step4_operate", SOURCE), holds);
+    let passes = Finding::Passes { tests: 2, observed: vec![] };
+    assert_eq!(find(&all, "02-x", "step4_operate", SOURCE), passes);
 }
 
 #[test]

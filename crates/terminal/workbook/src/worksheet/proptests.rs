@@ -110,9 +110,9 @@ proptest! {
         let ids = entry().manifest.questions.iter().map(|q| q.id.clone());
         let first: BTreeMap<_, _> = ids.zip(first.iter().map(|i| [i.low, i.high])).collect();
         let recorded = DesignRecord { first, ..DesignRecord::default() };
-        let back = disk.restore_first_commits(entry(), &recorded);
+        let restored = disk.restore_first_commits(entry(), &recorded);
         let written = fs::read_to_string(&path).unwrap();
-        if back.is_err() {
+        if restored.is_err() {
             prop_assert_eq!(written, text);
         } else {
             let sheet = parse(&written, entry()).unwrap();

@@ -124,7 +124,7 @@ mod tests {
     }
 
     #[test]
-    fn a_first_commit_comes_from_the_sheet_before_the_record() {
+    fn a_first_commit_comes_from_the_worksheet_before_the_record() {
         let catalogue = Catalogue::load(&crate::workspace::source_root()).unwrap();
         let entry = &catalogue.entries[0];
         let ids: Vec<&str> = entry.manifest.questions.iter().map(|q| q.id.as_str()).collect();

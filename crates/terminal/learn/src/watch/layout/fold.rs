@@ -57,9 +57,9 @@ fn fold_line(mut line: &[Glyph], width: usize) -> Vec<String> {
     let leading_spaces = |line: &[Glyph]| line.iter().take_while(|(c, _)| *c == ' ').count();
     let hanging = leading_spaces(line).max(2).min(width / 4);
     let (mut rows, mut indent) = (Vec::new(), 0);
-    while let Some(room) = first_overflow(line, width - indent) {
-        let space = line[..=room].iter().rposition(|(c, _)| *c == ' ');
-        let end = space.filter(|at| *at > leading_spaces(line)).unwrap_or(room.max(1));
+    while let Some(overflow) = first_overflow(line, width - indent) {
+        let space = line[..=overflow].iter().rposition(|(c, _)| *c == ' ');
+        let end = space.filter(|at| *at > leading_spaces(line)).unwrap_or(overflow.max(1));
         rows.push(" ".repeat(indent) + &paint(&line[..end]));
         line = &line[end..];
         line = &line[leading_spaces(line)..];

@@ -15,7 +15,7 @@ impl Screen<'_> {
             return Ok(());
         }
         let reader = Reader::open(&self.session, self.view.borrow().at.design, kind)?;
-        match reader.refusal() {
+        match reader.lock_notice() {
             Some(why) => self.notify(&why),
             None => self.open(Pane::Reader(self.keep(reader))),
         }

@@ -53,14 +53,14 @@ impl Screen<'_> {
     }
 
     pub(super) fn edit_claim(&self, mut typed: String, key: &Key) -> Result<()> {
-        let room = MAX_CLAIM_LENGTH.saturating_sub(typed.chars().count());
+        let remaining = MAX_CLAIM_LENGTH.saturating_sub(typed.chars().count());
         match key {
             Key::Enter => match typed.split_whitespace().collect::<Vec<_>>()[..] {
                 [low, high] => return self.commit_claim(low, high),
                 _ => self.notify("Type two numbers with a space between them, such as 40 80."),
             },
             Key::Backspace => drop(typed.pop()),
-            Key::Text(text) | Key::Paste(text) if text.chars().count() <= room => {
+            Key::Text(text) | Key::Paste(text) if text.chars().count() <= remaining => {
                 typed += &text.to_lowercase().replace(char::is_control, " ");
             }
             Key::Text(_) => self.notify(&format!("A claim can have at most {MAX_CLAIM_LENGTH} characters.")),

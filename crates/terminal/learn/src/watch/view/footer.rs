@@ -29,7 +29,7 @@ impl View {
             let bar = term.tone(Tone::Good, &"#".repeat(full)) + &"-".repeat(BAR_WIDTH - full);
             out = format!("[{bar}] {out}");
         }
-        let attempts = self.failure().and(self.run()).map_or(0, |run| run.result.tries);
+        let attempts = self.failure().and(self.run()).map_or(0, |run| run.result.attempts);
         match self.activity {
             Some((activity, since)) => match since.elapsed().as_secs() {
                 0 | 1 => format!("{out} · {} …", activity.words()),
