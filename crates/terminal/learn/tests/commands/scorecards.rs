@@ -323,7 +323,14 @@ fn an_old_answer_that_no_longer_compiles_keeps_its_file_and_its_points() {
     fs::write(fixture.exercise(OPERATE), answer).unwrap();
     fs::create_dir_all(fixture.path(".learn")).unwrap();
     fs::write(fixture.path(".learn/progress.toml"), &progress).unwrap();
-    fs::write(fixture.path("fake/compile-error"), "").unwrap();
+    fs::write(fixture.exercise("Cargo.toml"), "").unwrap();
+    let error = json!({
+        "reason": "compiler-message", "manifest_path": fixture.exercise("Cargo.toml"),
+        "target": {"name": "x", "kind": ["lib"]},
+        "message": {"level": "error", "rendered": "error: cannot find `NO_BOUND`\n", "spans": []},
+    });
+    fs::write(fixture.path(&format!("fake/broken-{DESIGN}")), format!("{error}\n")).unwrap();
+    fixture.build_every_exercise();
     let report = || fixture.learn(&["report", "--format", "csv"]).out;
     let before = report();
     assert!(before.contains("02/operate,operate,solved"), "{before}");

@@ -181,3 +181,19 @@ fn once_checks_and_ends() {
     assert_eq!(result.code, 0, "{}", result.err);
     assert!(result.out.contains("✓ 02/predict"), "{}", result.out);
 }
+
+#[test]
+fn checking_every_step_draws_a_bar_and_clears_it() {
+    let fixture = Fixture::new();
+    fs::write(fixture.exercise("Cargo.toml"), "").unwrap();
+    fixture.build_every_exercise();
+    let settings = [("TERM", "xterm-256color")];
+    let mut t = Terminal::start(&fixture, (80, 40), &["check", "02", "--all"], &settings);
+    let output = t.output();
+    let empty_bar = format!("· compiling [{}] 0 of 4", " ".repeat(24));
+    assert!(output.contains(&empty_bar), "{output:?}");
+    let mut terminal = vt100::Parser::new(40.try_into().unwrap(), 80.try_into().unwrap(), 0);
+    terminal.process(output.as_bytes());
+    let screen = terminal.screen().contents();
+    assert!(screen.contains("02/operate") && !screen.contains("] "), "{screen}");
+}
