@@ -1,4 +1,4 @@
-//! The command-line interface. `cargo learn` forwards `verify` and `new-design` here unchanged.
+//! The command-line interface. `cargo learn` forwards `verify` here unchanged.
 
 use crate::{ci, mutants, pack};
 use clap::{Args, Parser, Subcommand, value_parser};

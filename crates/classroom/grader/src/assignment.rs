@@ -181,7 +181,7 @@ impl Assignment {
             let mut decision = candidate::decide(item, &answers, |one| self.judge(item, one))?;
             if let Task::Claim(at) = item.task
                 && !decision.result.state.earns_points()
-                && self.claim_came_with_pass(at, submission, &rows)?
+                && self.claim_came_with_pass(at, submission)?
             {
                 decision = Decision::without_answer(State::Committed, "");
             }
@@ -212,33 +212,17 @@ impl Assignment {
         Ok(rows)
     }
 
-    /// Whether a step was passed in a release whose steps included their claims. `rows` has the step if it is assigned.
-    fn claim_came_with_pass(&self, at: StepId, submission: &Submission, rows: &[Row]) -> Result<bool> {
+    /// Whether a step's recorded pass also earned its claim's points.
+    fn claim_came_with_pass(&self, at: StepId, submission: &Submission) -> Result<bool> {
         let name = self.catalogue.short(at);
         let step = self.known_items.iter().find(|item| item.name == name);
         let step = step.context("a claim has no step")?;
         let mut answers = self.answers(step, submission)?;
         answers.retain(|one| one.is_placed);
         let source = Vec::from_iter(answers.iter().filter_map(Candidate::text)).join("\n");
-        let counts = |passes| {
-            let exports = submission.exports();
-            let records = exports.iter().filter_map(|(_, export)| export.progress.as_ref());
-            let mut steps = records
-                .map(|all| all.step(&self.catalogue.key(at)))
-                .chain([StepRecord::default()]);
-            steps.any(|step| claims::came_with_pass(&step, passes, &source))
-        };
-        let state = match rows.iter().find(|row| row.item.name == name) {
-            Some(row) => row.result.state,
-            // A step that wasn't set is judged only if its claim depends on it.
-            None if counts(true) == counts(false) => return Ok(counts(false)),
-            None => {
-                candidate::decide(step, &answers, |one| self.judge(step, one))?
-                    .result
-                    .state
-            }
-        };
-        Ok(counts(state == State::Solved))
+        let (exports, key) = (submission.exports(), self.catalogue.key(at));
+        let mut records = exports.iter().filter_map(|(_, export)| export.progress.as_ref());
+        Ok(records.any(|all| workbook::migrate::pass_includes_claim(&all.step(&key), &source)))
     }
 
     /// Adds what the student's own records say to a result.
@@ -264,7 +248,7 @@ impl Assignment {
             source: answer.map(|answer| (answer.upload, answer.name.clone())),
             when: when.map(|when| cli_support::text::visible(&when, 40)),
             reported: record.map(|record| SelfReported {
-                attempts: record.tries,
+                attempts: record.attempts,
                 hints: record.hints,
                 solution_first: record.solution_shown,
             }),
@@ -295,7 +279,7 @@ impl Assignment {
                 let step = self.catalogue.entry(at).test(at.step);
                 let hash = cli_support::hash::fnv64(text.replace("\r\n", "\n").as_bytes());
                 text.trim().is_empty()
-                    || workbook::compat::released_starters(&item.folder, &step).contains(&hash)
+                    || workbook::migrate::released_starters(&item.folder, &step).contains(&hash)
                     || judge::starter::is_untouched(&self.stage(item, candidate)?.path().join(&item.folder), &step)
             }
             Task::Step(_) | Task::Drill(_) => {

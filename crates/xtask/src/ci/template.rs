@@ -33,12 +33,12 @@ pub(super) fn check(source: &Shell) -> Result<()> {
     sandbox.set_designs_opt_level(1)?;
     let sh = &sandbox.sh;
 
-    cmd!(sh, "cargo learn new-design 99-example").run()?;
+    cmd!(sh, "cargo xtask new-design 99-example").run()?;
     check_changed_files(sh)?;
     commit_all(sh)?;
-    expect::failure(cmd!(sh, "cargo learn new-design 99-example"), "already used")?;
+    expect::failure(cmd!(sh, "cargo xtask new-design 99-example"), "already used")?;
     expect::failure(
-        cmd!(sh, "cargo learn new-design 98-example"),
+        cmd!(sh, "cargo xtask new-design 98-example"),
         "the slug example is already used",
     )?;
 

@@ -7,7 +7,7 @@ use crate::workspace::Workspace;
 use anyhow::Result;
 use design_schema::manifest::StepKind;
 use std::path::PathBuf;
-use workbook::{compat, task};
+use workbook::{migrate, task};
 
 /// The most words in a starter's comments. The aim is 150 to 300.
 const MAX_WORDS: usize = 350;
@@ -44,7 +44,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>
             ));
         }
     }
-    for (old, new) in compat::renamed_tests(folder) {
+    for (old, new) in migrate::renamed_tests(folder) {
         if !tests.contains(&new) || tests.contains(&old) {
             out.push(format!(
                 "renamed-tests.toml: `{old}` must be a former test of {folder}, and `{new}` a current one"

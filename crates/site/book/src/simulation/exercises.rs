@@ -158,7 +158,7 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
             data["tests"] = tests.into();
             let scorecard = step.scorecard.as_ref();
             data["featuredTest"] = json!(scorecard.and_then(|card| workbook::replay::featured_test(card, compared)));
-            data["formerStarters"] = json!(workbook::compat::released_starters(&folder, &name));
+            data["formerStarters"] = json!(workbook::migrate::released_starters(&folder, &name));
             data["solution"] = read(&solutions.join(&file))?.into();
             data["alternatives"] = read_all(&solutions.join("styles").join(&name), "rs")?
                 .into_iter()
@@ -173,7 +173,7 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
         "release": env!("CARGO_PKG_VERSION"),
         "worksheet": read(&exercise.join(".starter/worksheet.toml"))?,
         "questions": questions(manifest),
-        "renamedTests": workbook::compat::renamed_tests(&folder),
+        "renamedTests": workbook::migrate::renamed_tests(&folder),
         "steps": steps,
     }))
 }
