@@ -1,22 +1,11 @@
 //! The comment that asks each question in a worksheet: `# Axis: wording (unit)`, just above its table.
 
+use crate::migrate;
 use anyhow::{Context, Result, ensure};
 use judge::worksheet::{Axis, Item, Question};
 
 /// The widest line of a comment, in characters.
 const WIDTH: usize = 100;
-
-/// Units in released worksheets, each with the name that `design.toml` now has for it. Renaming one is not worth a
-/// merge conflict in every learner's clone.
-const RENAMED_UNITS: [(&str, &str); 7] = [
-    ("answers", "responses"),
-    ("for each 1", "times"),
-    ("min", "service-minutes"),
-    ("per 100", "retries"),
-    ("per s", "sales/s"),
-    ("slots", "workers"),
-    ("tries/s", "attempts/s"),
-];
 
 /// A worksheet can add this to a question's wording. It is not in `design.toml`, which the Evaluate page itself shows.
 const SEE_THE_PAGE: &str = " (“Before you start”, on the Evaluate page, describes this scenario in full.)";
@@ -41,17 +30,11 @@ struct Comment {
 }
 
 /// Formats a question as a wrapped comment, with `wording` as its text.
-pub(super) fn lines(question: &Question, wording: &str) -> Vec<String> {
-    let mut lines = Vec::new();
-    let mut line = String::from("#");
-    for word in format!("{}: {wording} ({})", question.axis.words(), question.unit).split_ascii_whitespace() {
-        if line.chars().count() + 1 + word.chars().count() > WIDTH {
-            lines.push(std::mem::replace(&mut line, "#".into()));
-        }
-        line.extend([" ", word]);
-    }
-    lines.push(line);
-    lines
+pub(crate) fn lines(question: &Question, wording: &str) -> Vec<String> {
+    let text = format!("{}: {wording} ({})", question.axis.words(), question.unit);
+    let text = text.split_ascii_whitespace().collect::<Vec<_>>().join(" ");
+    let lines = cli_support::term::wrap(&text, WIDTH - "# ".len());
+    lines.iter().map(|line| format!("# {line}")).collect()
 }
 
 /// Rewrites the comments that differ from `questions`, adds any that are missing, and lists the changes of wording.
@@ -130,7 +113,7 @@ fn read(lines: &[String], question: &Question) -> Option<Comment> {
 }
 
 fn is_unit_of(question: &Question, unit: &str) -> bool {
-    unit == question.unit || RENAMED_UNITS.contains(&(unit, &question.unit))
+    unit == question.unit || migrate::is_renamed_unit(unit, &question.unit)
 }
 
 fn capitalised(text: &str) -> String {
