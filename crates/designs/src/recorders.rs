@@ -5,24 +5,12 @@ use design_kit::recording::{Recorder, Sampler};
 /// Each recorder, with its design's number. They are not part of [`crate::Design`], so that the WebAssembly modules leave
 /// them out.
 pub static RECORDERS: &[(u32, Recorder)] = &[
-    #[cfg(feature = "photo-store")]
-    (1, crate::photo_store::internal::record),
     #[cfg(feature = "fan-out-search")]
     (2, crate::fan_out_search::internal::record),
-    #[cfg(feature = "front-door")]
-    (3, crate::front_door::internal::record),
     #[cfg(feature = "retry-storm")]
     (4, crate::retry_storm::internal::record),
-    #[cfg(feature = "look-aside-cache")]
-    (5, crate::look_aside_cache::internal::record),
     #[cfg(feature = "backlogged-pipeline")]
     (6, crate::backlogged_pipeline::internal::record),
-    #[cfg(feature = "quorum-store")]
-    (7, crate::quorum_store::internal::record),
-    #[cfg(feature = "coast-to-coast-failover")]
-    (8, crate::coast_to_coast_failover::internal::record),
-    #[cfg(feature = "llm-serving")]
-    (13, crate::llm_serving::internal::record),
     #[cfg(feature = "tenant-isolation")]
     (14, crate::tenant_isolation::internal::record),
     #[cfg(feature = "data-rollout")]

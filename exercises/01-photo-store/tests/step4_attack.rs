@@ -5,5 +5,5 @@ use photo_store::step4_attack::answer;
 
 #[test]
 fn breaks_only_the_design_with_less_memory() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

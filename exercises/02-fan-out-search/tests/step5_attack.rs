@@ -5,5 +5,5 @@ use fan_out_search::step5_attack::answer;
 
 #[test]
 fn breaks_only_the_design_without_a_budget() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

@@ -5,5 +5,5 @@ use front_door::step4_attack::answer;
 
 #[test]
 fn breaks_only_the_policy_that_counts_errors() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

@@ -5,5 +5,5 @@ use retry_storm::step5_attack::answer;
 
 #[test]
 fn only_one_policy_recovers() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

@@ -4,5 +4,5 @@ use backlogged_pipeline::step4_attack::answer;
 
 #[test]
 fn only_lifo_misses_the_target() {
-    designs::backlogged_pipeline::attack::strike(answer).assert_passes();
+    designs::backlogged_pipeline::attack::run(answer).assert_passes();
 }

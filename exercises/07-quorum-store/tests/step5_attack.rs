@@ -5,5 +5,5 @@ use quorum_store::step5_attack::answer;
 
 #[test]
 fn only_blocking_read_repair_is_linearizable() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

@@ -5,5 +5,5 @@ use designs::coast_to_coast_failover::attack;
 
 #[test]
 fn breaks_only_the_policy_with_the_smaller_margin() {
-    attack::strike(answer).assert_passes();
+    attack::run(answer).assert_passes();
 }

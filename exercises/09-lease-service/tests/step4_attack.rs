@@ -4,5 +4,5 @@ use lease_service::step4_attack::answer;
 
 #[test]
 fn corrupts_only_one_of_two_stores() {
-    designs::lease_service::attack::strike(answer).assert_passes();
+    designs::lease_service::attack::run(answer).assert_passes();
 }

@@ -17,7 +17,6 @@ use design_kit::units::{Bytes, gb, kb};
 use judge::replay::Lab;
 use judge::{Percent, Verdict, at_least, at_most, percent};
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 
 /// An image size and a load. The pod always holds the brief's 36 TB, whatever the image size.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -40,20 +39,8 @@ fn designs() -> [Choice; 2] {
 ///
 /// It passes if only the 4 GB design misses its SLO, and both meet it at the same load with 80 KB images.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The results of both designs, with the 4 GB design first.

@@ -10,9 +10,6 @@ use design_kit::units::{Bytes, bytes, gb, kb, tb};
 use judge::{Percent, Verdict, percent};
 use sim::secs;
 
-#[doc(hidden)]
-pub use crate::compat::{Binds, binds};
-
 /// The workload: what a store has to hold and serve.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Load {

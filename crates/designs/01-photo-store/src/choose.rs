@@ -10,9 +10,6 @@ use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 use judge::Percent;
 use sim::{ms, secs};
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 /// A learner's answer: what to buy for three services.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Configuration {

@@ -1,17 +1,14 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` need.
 
 use crate::attack::{self, Attack, Outcome};
-use crate::compat::claims::{self, Claim};
 use crate::knobs::KNOBS;
 use crate::lab;
-use crate::sizing::{Choice, Layout, World};
+use crate::sizing::{Layout, World};
 use crate::system::Pod;
 use design_kit::attack::AttackOutcome;
-use design_kit::claim::Miss;
 use design_kit::replay::Replay;
 use judge::replay::Lab;
 
-pub use crate::recording::record;
 pub use crate::sampling::sample;
 
 /// The pod that the lab starts with.
@@ -37,14 +34,4 @@ pub fn attack_lab_settings(attack: &Attack) -> Lab {
 /// The replay of one run of an attack.
 pub fn attack_replay(attack: &Attack, seed: u64) -> Replay {
     attack::replay(attack, seed)
-}
-
-/// Checks a claim's bottleneck.
-pub fn check_bottleneck(claim: &Claim, choice: &Choice) -> Result<(), Miss> {
-    claims::check_bottleneck(claim, choice)
-}
-
-/// Checks a claim's crossover point.
-pub fn check_crossover(claim: &Claim) -> Result<(), Miss> {
-    claims::check_crossover(claim)
 }

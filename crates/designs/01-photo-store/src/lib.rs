@@ -7,15 +7,13 @@
 //! | [`predict`], [`calculate`], [`choose`], [`attack`] | The four steps of the exercise |
 //! | [`trial`], `misconceptions`, `settings` | How the choose step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], [`figure`], `recording`, `sampling`, `search` | The numbers and figures in the text |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | [`facts`], [`figure`], `sampling`, `search` | The numbers and figures in the text |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod facts;
 pub mod figure;
 #[doc(hidden)]
@@ -25,7 +23,6 @@ pub mod lab;
 mod misconceptions;
 mod overview;
 pub mod predict;
-mod recording;
 mod sampling;
 mod search;
 mod settings;
@@ -44,9 +41,6 @@ pub use judge::{Percent, at_least, at_most, percent};
 pub use sim::{Time, ms, secs};
 pub use sizing::{Choice, Layout, Needs, Resource};
 pub use units::{Bytes, Dollars, bytes, dollars, gb, kb, tb};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Plan, Quantity, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "01-photo-store";

@@ -19,11 +19,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     },
     main_knobs: &[knobs::MACHINES.name, knobs::MEMORY.name],
     scenarios: &[
-        LabScenario::new("daily peak", &[("fall", "0")]).formerly("an-ordinary-hour"),
-        LabScenario::new("hit rate drops", &[]).formerly("the-cache-misses-more"),
-        LabScenario::new("one machine down", &[("fall", "0"), ("machines_lost", "1")]).formerly("a-machine-is-gone"),
-        LabScenario::new("bad hour", &[("machines_lost", "1")]).formerly("both-at-once"),
-        LabScenario::new("twice as many images", &[("images", "900")]).formerly("twice-the-images"),
+        LabScenario::new("daily peak", &[("fall", "0")]),
+        LabScenario::new("hit rate drops", &[]),
+        LabScenario::new("one machine down", &[("fall", "0"), ("machines_lost", "1")]),
+        LabScenario::new("bad hour", &[("machines_lost", "1")]),
+        LabScenario::new("twice as many images", &[("images", "900")]),
     ],
     ..Overview::DEFAULT
 };

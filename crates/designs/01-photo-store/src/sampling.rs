@@ -1,13 +1,15 @@
 //! Samples the pod's queues and its two resources, second by second, for the essay's system figure.
 
 use crate::lab;
-use crate::recording::slow_shares;
 use crate::sizing::{DISKS, Layout, PROMISE};
 use crate::system::{Pod, PodRun};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
+use design_kit::slices::{SLICE, Slice};
 use judge::Percent;
-use sim::{Time, secs};
+use sim::parts::ratio;
+use sim::{Time, secs, us};
+use std::iter::once;
 
 /// The picture has a place for this many machines. The first is the one that is down.
 const PLACES: usize = 7;
@@ -110,4 +112,16 @@ fn add_queues(samples: &mut Samples, pod: &Pod, queues: &[u64]) {
     samples.whole("longest", longest as f64);
     samples.whole("longest_wait", 1e3 * longest as f64 / pod.world.disk_operations());
     samples.flag("is_too_long", longest > reads_within_slo(pod));
+}
+
+/// For each whole second of a finished run, the share of the previous second's reads that took longer than the SLO.
+fn slow_shares(run: &PodRun) -> impl Iterator<Item = f64> {
+    let seconds = run.slices().chunks((secs(1).as_ns() / SLICE.as_ns()) as usize);
+    once(0.0).chain(seconds.map(slow_share))
+}
+
+fn slow_share(slices: &[Slice]) -> f64 {
+    let times = slices.iter().flat_map(|slice| &slice.times_us);
+    let slow = times.clone().filter(|time| us(u64::from(**time)) > PROMISE).count();
+    ratio(slow as u64, times.count() as u64)
 }

@@ -14,7 +14,7 @@ const READS: f64 = 12_000.0;
 
 /// The cheapest choice with this layout and three replicas that meets the SLO in the bad hour. Candidates that work on
 /// paper are simulated in order of price.
-pub fn cheapest(world: &World, layout: Layout) -> Option<(Dollars, Choice)> {
+pub(crate) fn cheapest(world: &World, layout: Layout) -> Option<(Dollars, Choice)> {
     world
         .offers(layout, 3, 1)
         .into_iter()

@@ -16,7 +16,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{Percent, at_least, at_most, percent};
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 
 /// A load and a slowdown of leaf machines.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -53,20 +52,8 @@ struct AttackResult {
 ///
 /// It passes if only the design with no limit misses the SLO, and both meet it without the slowdown.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<AttackResult>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<AttackResult>(answer)
 }
 
 impl AttackOutcome for AttackResult {

@@ -7,10 +7,7 @@ use crate::trial::{Candidate, Measured, P99_LATENCY, PAGE_TIMEOUT, Setup};
 use crate::{lab, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
-use sim::{Time, ms, secs};
-
-#[doc(hidden)]
-pub use crate::compat::choose::*;
+use sim::{Time, secs};
 
 /// A learner's answer: settings for three services.
 #[derive(Clone, Debug, PartialEq)]
@@ -85,6 +82,3 @@ pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasur
     .run(answer)
     .measure(&P99_LATENCY)
 }
-
-/// The p99 latency SLO of web search, which decides whether hedging is worthwhile.
-pub(crate) const P99_SLO: Time = ms(90);

@@ -9,14 +9,12 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
 //! | `recording`, `sampling` | The runs that the essay's live figures replay |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod facts;
 #[doc(hidden)]
 pub mod internal;
@@ -45,9 +43,6 @@ pub use operate::Answer;
 pub use policy::{Action, Observation, Policy};
 pub use rules::{Hedge, Settings};
 pub use sim::{Time, ms, secs, us};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Plan, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "02-fan-out-search";

@@ -8,9 +8,6 @@ use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 use sim::{Time, secs};
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 /// A learner's policy.
 pub type Answer = Box<dyn Policy>;
 

@@ -17,9 +17,9 @@ pub(crate) static OVERVIEW: Overview = Overview {
     },
     main_knobs: &[knobs::HEDGE_DELAY.name, knobs::LEAVES.name, knobs::QUERY_RATE.name],
     scenarios: &[
-        LabScenario::new("steady state", &[]).formerly("an-ordinary-day"),
+        LabScenario::new("steady state", &[]),
         LabScenario::new("one machine slow", &[("slow_machine", "10")]),
-        LabScenario::new("one machine down", &[("machine_off", "1")]).formerly("one-machine-off"),
+        LabScenario::new("one machine down", &[("machine_off", "1")]),
         LabScenario::new("every leaf slow", &[("storm_factor", "5")]),
     ],
     ..Overview::DEFAULT

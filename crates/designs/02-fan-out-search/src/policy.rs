@@ -2,9 +2,6 @@
 
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// What a policy can do about an outstanding leaf request.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Action {

@@ -13,7 +13,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{Percent, at_least, at_most, percent};
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 
 /// A load and a fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -65,20 +64,8 @@ struct AttackResult {
 ///
 /// It passes if only the policy that counts errors misses its target, and only when the fault is present.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<AttackResult>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<AttackResult>(answer)
 }
 
 impl AttackOutcome for AttackResult {

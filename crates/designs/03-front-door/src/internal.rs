@@ -1,22 +1,16 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` need.
 
-use crate::compat::claims;
 use crate::facts;
 use crate::system::Fault;
-use design_kit::claim::ReplayTests;
 use design_kit::lab::Fact;
 use sim::Time;
 
 pub use crate::probes::Probes;
-pub use crate::recording::record;
 pub use crate::sampling::sample;
 pub use crate::scenarios::system;
 pub use crate::system::journal::Entry;
 pub use crate::trial::example::moments::typical_second;
 pub use crate::variation::Variation;
-
-/// The exercise tests whose replays show a claim's scenarios.
-pub const REPLAY_TESTS: &ReplayTests = claims::REPLAY_TESTS;
 
 /// Whether a fault affects a server at a given time.
 pub fn fault_affects(fault: &Fault, server: u32, now: Time) -> bool {

@@ -11,14 +11,12 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
 //! | [`experiments`] | Published results, reproduced for the ledger |
-//! | `recording` | The runs that the essay's figures replay |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `sampling` | The runs that the essay's figures replay |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 pub mod experiments;
 pub mod facts;
 #[doc(hidden)]
@@ -32,7 +30,6 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
-mod recording;
 pub mod rules;
 mod sampling;
 mod scenarios;
@@ -47,9 +44,6 @@ pub use attack::Attack;
 pub use judge::{Percent, at_least, at_most, percent};
 pub use policy::{Answer, Fleet, Server, Weights};
 pub use sim::{Time, ms, secs, us};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Quantity, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "03-front-door";

@@ -43,16 +43,13 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::LOAD.name, knobs::BROKEN_SERVERS.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("steady state", &[("fault", "none")]).formerly("an-ordinary-day"),
+        LabScenario::new("steady state", &[("fault", "none")]),
         LabScenario::new("one server fails fast", &[])
-            .formerly("one-answers-with-errors")
             .approximating(&[("share_chosen", "fewest_share"), ("busy_chosen", "fewest_busy")]),
-        LabScenario::new("one server is slow", &[("fault", "slow")]).formerly("one-is-slow"),
+        LabScenario::new("one server is slow", &[("fault", "slow")]),
         LabScenario::new("one server hangs", &[("fault", "silent")])
-            .formerly("one-is-silent")
             .approximating(&[("one_in_chosen", "silent_one_in")]),
         LabScenario::new("stale counts", &[("fault", "none"), ("renewed", "1000")])
-            .formerly("counts-come-late")
             .approximating(&[("failed_chosen", "stale_fewest")]),
     ],
     ..Overview::DEFAULT

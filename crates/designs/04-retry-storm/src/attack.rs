@@ -12,7 +12,6 @@ use design_kit::replay::Replay;
 use judge::replay::Lab;
 use judge::{Percent, Verdict, percent, pool};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// A request rate and a loss of capacity.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -62,20 +61,8 @@ impl SuccessRates {
 ///
 /// It passes if both policies are healthy without the attack, and only the policy with the budget recovers from it.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The success rates of both policies, in the order of [`POLICIES`].

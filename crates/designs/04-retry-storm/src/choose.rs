@@ -9,9 +9,6 @@ use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 use sim::secs;
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 /// A learner's answer to this step.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Configuration {

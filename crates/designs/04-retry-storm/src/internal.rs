@@ -1,20 +1,14 @@
-//! Private items that the tests in `crates/designs/tests` and the book need. They are not released, and may
-//! change at any time.
+//! Private items that the tests in `crates/designs/tests` and the book need.
 
-use crate::compat::operate;
 use crate::knobs::KNOBS;
 use crate::lab;
 use crate::system::{System, Trouble};
-use design_kit::claim::ReplayTests;
 use sim::Time;
 
 pub use crate::recording::record;
 pub use crate::sampling::sample;
 pub use crate::system::journal::Entry;
 pub use crate::variation::Variation;
-
-/// The exercise tests whose replays show a claim's scenarios.
-pub const REPLAY_TESTS: &ReplayTests = operate::REPLAY_TESTS;
 
 /// The system for lab settings such as `failing=20`.
 pub fn lab_system(settings: &str) -> System {

@@ -10,15 +10,13 @@
 //! | `probes`, `misconceptions`, `settings`, `trial::summary`, `trial::example` | How a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests and the book |
+//! | `internal` | Private items for the tests and the book |
 
 pub mod attack;
 mod attempts;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod contention;
 pub mod experiments;
 pub mod facts;
@@ -49,13 +47,8 @@ pub use calculate::NEVER;
 pub use choose::Configuration;
 pub use judge::{Percent, at_least, at_most, percent};
 pub use policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
-// Not hidden, because interpreted answers can import it.
-pub use compat::NO_BOUND;
 pub use rules::{Settings, UNBOUNDED};
 pub use sim::{Time, ms, secs, us};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Plan, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "04-retry-storm";

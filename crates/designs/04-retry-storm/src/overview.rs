@@ -60,14 +60,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::REQUEST_RATE.name, knobs::FAULT_DURATION.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("10 s stall", &[]).formerly("a-stall-of-ten-seconds"),
-        LabScenario::new("1 s stall", &[("stall_lasts", "1")]).formerly("a-stall-of-one-second"),
-        LabScenario::new("half capacity", &[("capacity_left", "50"), ("stall_lasts", "20")])
-            .formerly("half-the-capacity"),
-        LabScenario::new("persistent errors", &[("stall_lasts", "0"), ("failing", "20")])
-            .formerly("one-try-in-five-fails"),
-        LabScenario::new("one shard down", &[("stall_lasts", "0"), ("dead_shard", "yes")])
-            .formerly("one-shard-is-dead"),
+        LabScenario::new("10 s stall", &[]),
+        LabScenario::new("1 s stall", &[("stall_lasts", "1")]),
+        LabScenario::new("half capacity", &[("capacity_left", "50"), ("stall_lasts", "20")]),
+        LabScenario::new("persistent errors", &[("stall_lasts", "0"), ("failing", "20")]),
+        LabScenario::new("one shard down", &[("stall_lasts", "0"), ("dead_shard", "yes")]),
     ],
     ..Overview::DEFAULT
 };

@@ -2,9 +2,6 @@
 
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// How an attempt failed.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Failure {
@@ -20,16 +17,12 @@ pub enum Failure {
 }
 
 /// Whether to send an attempt.
-#[derive(Clone, Copy, Debug, Eq)]
-#[allow(clippy::manual_non_exhaustive, reason = "the hidden variant is an alias")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Gate {
     /// Send the attempt.
     Send,
     /// Fail the request immediately, without sending the attempt.
     Reject,
-    /// The name of `Reject` in release 0.3.0. It is a variant because `use Gate::*` doesn't import constants.
-    #[doc(hidden)]
-    Refuse,
 }
 
 /// What to do after an attempt fails.

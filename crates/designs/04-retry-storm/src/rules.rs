@@ -5,9 +5,6 @@ use crate::system::System;
 use judge::Percent;
 use sim::{Time, ms, secs};
 
-#[doc(hidden)]
-pub use crate::compat::NO_BOUND;
-
 /// Makes one attempt per request.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct NeverRetry;

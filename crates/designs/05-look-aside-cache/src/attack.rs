@@ -15,7 +15,6 @@ use design_kit::replay::Replay;
 use judge::replay::Lab;
 use judge::{Percent, Verdict, at_least, at_most};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// A request rate, a TTL and a fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -55,20 +54,8 @@ struct PolicyResult {
 ///
 /// It passes if only the policy without a limit fails to recover, and both are healthy without the restart.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The results of both policies, in the order of [`POLICIES`].

@@ -63,7 +63,7 @@ impl Request {
 /// Handles a miss while the database is down, and also returns whether the request succeeded.
 fn miss_in_outage(policy: &mut Answer, key: &mut Key, mut now: Time) -> (Request, bool) {
     let seen = key.observation(now);
-    let action = policy.on_miss(&seen).canonical();
+    let action = policy.on_miss(&seen);
     let mut request = Request { miss: (now, seen, action), error: None };
     if action != OnMiss::Fetch {
         return (request, action == OnMiss::ServeStale && key.has_copy);
@@ -72,7 +72,7 @@ fn miss_in_outage(policy: &mut Answer, key: &mut Key, mut now: Time) -> (Request
         key.queried = Some(now);
         now += QUERY_TIME;
         let seen = key.observation(now);
-        let action = policy.on_error(&seen).canonical();
+        let action = policy.on_error(&seen);
         request.error = Some((now, seen, action));
         key.has_copy &= action != OnError::Delete;
         if action != OnError::Retry {
@@ -138,7 +138,7 @@ pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexam
         // Half of the misses are on other keys, which nobody has queried yet.
         let index = random.below(0, 2 * keys.len() as u64) as usize;
         let seen = keys.get(index).unwrap_or(&Key::STALE).observation(now);
-        let action = policy.on_miss(&seen).canonical();
+        let action = policy.on_miss(&seen);
         if index < keys.len() && action == OnMiss::Fetch {
             keys.remove(index);
         } else if index < keys.len() {
@@ -181,7 +181,7 @@ fn flood(policy: &mut Answer, mut story: Story, start: Time) -> Option<Counterex
             queries = queries.saturating_sub(1);
         }
         let seen = Observation { queries, ..Key::STALE.observation(now) };
-        let action = policy.on_miss(&seen).canonical();
+        let action = policy.on_miss(&seen);
         queries += u32::from(action == OnMiss::Fetch);
         (queries > FLOOD).then_some(Request { miss: (now, seen, action), error: None })
     })?;

@@ -8,14 +8,11 @@
 //! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `recording` | A run for a grid in an older `live.toml` |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 mod diagnosis;
 pub mod facts;
 #[doc(hidden)]
@@ -29,7 +26,6 @@ mod overview;
 pub mod policy;
 pub mod predict;
 mod probes;
-mod recording;
 pub mod rules;
 mod sampling;
 pub mod system;
@@ -42,9 +38,6 @@ pub use attack::Attack;
 pub use judge::{Percent, at_least, at_most, percent};
 pub use policy::{Answer, Observation, OnError, OnMiss, Policy};
 pub use sim::{Time, ms, secs};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "05-look-aside-cache";

@@ -9,9 +9,6 @@ use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 pub(crate) const STEADY_STATE: &str = "emptied=0 run_lasts=40";
 
 /// A scenario that tests a policy.

@@ -25,11 +25,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::COLD_NODES.name, knobs::DATABASE_CONCURRENCY.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("steady state", STEADY_STATE).formerly("an-ordinary-day"),
-        LabScenario::new("3 cold nodes", &[("emptied", "3")]).formerly("three-nodes-emptied"),
-        LabScenario::new("4 cold nodes", &[]).formerly("four-nodes-emptied"),
-        LabScenario::new("all nodes cold", ALL_COLD).formerly("all-nodes-emptied"),
-        LabScenario::new("database outage", &[("emptied", "0"), ("away", "20")]).formerly("the-database-away"),
+        LabScenario::new("steady state", STEADY_STATE),
+        LabScenario::new("3 cold nodes", &[("emptied", "3")]),
+        LabScenario::new("4 cold nodes", &[]),
+        LabScenario::new("all nodes cold", ALL_COLD),
+        LabScenario::new("database outage", &[("emptied", "0"), ("away", "20")]),
     ],
     ..Overview::DEFAULT
 };

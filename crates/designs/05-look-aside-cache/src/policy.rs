@@ -2,9 +2,6 @@
 
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// What to do with a request whose key is absent from the cache, or whose entry is stale.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum OnMiss {
@@ -16,10 +13,6 @@ pub enum OnMiss {
     ServeStale,
     /// Fail the request immediately.
     Reject,
-    #[doc(hidden)]
-    Old,
-    #[doc(hidden)]
-    Refuse,
 }
 
 /// What to do when a query fails, either with a database error or by timing out after 1 s.
@@ -33,10 +26,6 @@ pub enum OnError {
     Retry,
     /// Delete the cache entry and fail the waiting requests.
     Delete,
-    #[doc(hidden)]
-    Old,
-    #[doc(hidden)]
-    FetchAgain,
 }
 
 /// The state that a policy can base its decision on.

@@ -27,8 +27,7 @@ pub struct Probes {
 
 impl Probes {
     pub(crate) fn of(answer: &dyn Fn() -> Answer) -> Probes {
-        let on_miss =
-            |queries, asked, has_copy| answer().on_miss(&Observation { queries, asked, has_copy }).canonical();
+        let on_miss = |queries, asked, has_copy| answer().on_miss(&Observation { queries, asked, has_copy });
         Probes {
             duplicates_queries: [true, false]
                 .map(|has_copy| on_miss(1, ms(1), has_copy))
@@ -40,11 +39,7 @@ impl Probes {
             query_limit: (0..UNLIMITED)
                 .find(|queries| on_miss(*queries, Time::MAX, false) != OnMiss::Fetch)
                 .filter(|query_limit| *query_limit > 0),
-            after_error: Some(
-                answer()
-                    .on_error(&Observation { queries: 5, asked: ms(50), has_copy: true })
-                    .canonical(),
-            ),
+            after_error: Some(answer().on_error(&Observation { queries: 5, asked: ms(50), has_copy: true })),
         }
     }
 

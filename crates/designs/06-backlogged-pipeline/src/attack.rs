@@ -17,7 +17,6 @@ use design_kit::units::mins;
 use judge::replay::Lab;
 use judge::{Percent, Verdict, at_least, at_most};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// An arrival rate, an outage duration and a notification TTL.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -41,20 +40,8 @@ const TARGET_MISSED: Percent = Percent(90.0);
 ///
 /// It passes if only LIFO misses the delivery target, and both policies meet it without the outage.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The on-time rates of both policies, in the order of [`POLICIES`].

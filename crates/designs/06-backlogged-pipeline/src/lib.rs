@@ -8,13 +8,11 @@
 //! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 mod diagnosis;
 pub mod facts;
 #[doc(hidden)]
@@ -43,9 +41,6 @@ pub use design_kit::units::mins;
 pub use judge::{Percent, at_least, at_most, percent};
 pub use policy::{Answer, Next, Observation, Policy, Waiting};
 pub use sim::{Time, ms, secs};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "06-backlogged-pipeline";

@@ -23,12 +23,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     main_knobs: &[knobs::OUTAGE_DURATION.name, knobs::NOTIFICATION_TTL.name],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("steady state", STEADY_STATE).formerly("an-ordinary-day"),
-        LabScenario::new("30-minute outage", &[]).formerly("half-an-hour-without-workers"),
-        LabScenario::new("one-hour TTL", &[("useful", "60")]).formerly("notices-of-use-for-an-hour"),
-        LabScenario::new("traffic spike", &[("outage", "0"), ("rush", "1.5")]).formerly("more-than-they-can-send"),
-        LabScenario::new("customers retry", &[("again", "yes"), ("outage", "15")])
-            .formerly("who-gets-nothing-asks-again"),
+        LabScenario::new("steady state", STEADY_STATE),
+        LabScenario::new("30-minute outage", &[]),
+        LabScenario::new("one-hour TTL", &[("useful", "60")]),
+        LabScenario::new("traffic spike", &[("outage", "0"), ("rush", "1.5")]),
+        LabScenario::new("customers retry", &[("again", "yes"), ("outage", "15")]),
     ],
     ..Overview::DEFAULT
 };

@@ -2,9 +2,6 @@
 
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// A message in the queue.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Waiting {

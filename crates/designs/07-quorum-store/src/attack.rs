@@ -12,7 +12,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{at_least, at_most};
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 
 pub use crate::timeline::Attack;
 
@@ -25,20 +24,8 @@ const MAX_DELAY: Time = ms(500);
 ///
 /// It passes if the history is non-linearizable only with background read repair, and only under the attack.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The histories of both stores. The one with background read repair comes first.

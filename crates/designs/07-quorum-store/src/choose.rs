@@ -9,9 +9,6 @@ use design_kit::experiment::{Chosen, ScenarioSpec};
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 use sim::{ms, secs};
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 /// A learner's answer.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Configuration {

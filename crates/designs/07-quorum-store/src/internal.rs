@@ -1,6 +1,5 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` need.
 
-use crate::compat::{claims, merge_claims};
 use crate::parameters::Parameters;
 use crate::policy::Version;
 use crate::system::{Merged, Setup, Trouble};
@@ -12,7 +11,6 @@ use design_kit::replay::Replay;
 use sim::Time;
 
 pub use crate::invariants::first_violation;
-pub use crate::recording::record;
 pub use crate::system::baskets::{IDS_PER_COORDINATOR, change, nth_item};
 pub use crate::system::journal::{Entry, Merge, Write};
 pub use crate::trial::example::items::is_cause;
@@ -20,12 +18,6 @@ pub use crate::trial::variation::Variation;
 
 /// The duration of a partition or a zone outage.
 pub const FAULT_DURATION: Time = merging::FAULT_DURATION;
-
-/// Milliseconds from a successful update until a page reads the basket.
-pub const PAGE_DELAY_MS: f64 = claims::PAGE_DELAY_MS;
-
-/// The exercise tests whose replays show a claim's scenarios.
-pub const REPLAY_TESTS: [&str; 2] = [merge_claims::PARTITION_TEST, merge_claims::ZONE_OUTAGE_TEST];
 
 /// The setup for lab settings such as `read=2 write=2`.
 pub fn lab_setup(settings: &str) -> Setup {

@@ -10,15 +10,12 @@
 //! | [`timeline`] | One write and two reads, with every delay specified |
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`figure`], [`experiments`] | The numbers and figures in the text, and the ledger's simulations |
-//! | `recording` | A run for a grid in an older `live.toml` |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod experiments;
 pub mod facts;
 pub mod figure;
@@ -34,7 +31,6 @@ mod overview;
 mod parameters;
 pub mod policy;
 pub mod predict;
-mod recording;
 pub mod rules;
 mod settings;
 pub mod system;
@@ -52,12 +48,6 @@ pub use policy::{Answer, Keep, Observation, Policy, Version};
 pub use sim::{Time, ms, secs, us};
 pub use system::{Repair, Settings};
 pub use timeline::{Delivery, LOST, after};
-
-#[doc(hidden)]
-pub use compat::{
-    Claim, Expect, Limit, MergeClaim, MergeExpect, MergeLimit, MergeQuantity, Plan, Quantity, Seen, Way, chosen,
-    claims, merge_claims, merging,
-};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "07-quorum-store";

@@ -51,11 +51,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     conditional_knobs,
     scenarios: &[
         // Naming the workload here makes every scenario's button reset it. Shared baskets would ignore their faults.
-        LabScenario::new("steady state", &[("workload", "pairs")]).formerly("an-ordinary-day"),
-        LabScenario::new("zone outage", &[("lost", "1")]).formerly("a-zone-is-lost"),
-        LabScenario::new("zone recovers", &[("lost", "1"), ("back", "1")]).formerly("a-lost-zone-comes-back"),
+        LabScenario::new("steady state", &[("workload", "pairs")]),
+        LabScenario::new("zone outage", &[("lost", "1")]),
+        LabScenario::new("zone recovers", &[("lost", "1"), ("back", "1")]),
         LabScenario::new("writes miss a zone", &[("cut", "1")]),
-        LabScenario::new("regions instead of zones", &[("far", "75")]).formerly("the-zones-are-regions"),
+        LabScenario::new("regions instead of zones", &[("far", "75")]),
     ],
     ..Overview::DEFAULT
 };

@@ -1,13 +1,13 @@
-//! Turns lab settings into a simulation setup. Scenarios and claims use it too, so that the lab can reproduce them.
+//! Turns lab settings into a simulation setup. Scenarios use it too, so that the lab can reproduce them.
 
 use crate::knobs::{self, DelayProfile, KNOBS};
 use crate::system::{Delays, Pairs, Settings, Setup, Trouble, When, Work, Wrong, scaled};
 use design_kit::lab::KnobValues;
 use sim::{Time, ms, secs};
 
-/// The knob values for configuration A. A claim may set them to values that the knobs can't take.
+/// The knob values for configuration A.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Parameters {
+pub(crate) struct Parameters {
     pub(crate) settings: Settings,
     /// The delay before each read, in milliseconds.
     pub(crate) read_after: f64,

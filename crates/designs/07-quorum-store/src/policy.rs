@@ -2,9 +2,6 @@
 
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// A version of a basket, as stored on one replica.
 ///
 /// Every update to a basket has a unique ID. A version records the IDs of the updates it descends from, as a version

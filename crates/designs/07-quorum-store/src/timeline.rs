@@ -7,9 +7,6 @@ use crate::system::TIME_OUT;
 use judge::register::{Did, Op, linearizable};
 use sim::{Time, ms, ns};
 
-#[doc(hidden)]
-pub use crate::compat::{Told, Way};
-
 /// How a message is delivered: after a delay, or never.
 pub type Delivery = Option<Time>;
 

@@ -16,7 +16,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{at_least, at_most, pool};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// A partition between the East and the other sites, in which one direction can fail before the other.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -44,20 +43,8 @@ const RUNS: u64 = 10;
 ///
 /// It passes if only the policy with the 28 s freeze timeout lets both coasts accept writes, and only under the attack.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Results>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Results>(answer)
 }
 
 /// The results of both policies. The plausible one comes first.

@@ -5,9 +5,6 @@ use crate::trial::{Measured, STRANDED, scenario_spec};
 use crate::{misconceptions, settings};
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
-#[doc(hidden)]
-pub use crate::compat::choose::*;
-
 pub use crate::rules::Timed as Settings;
 
 /// Your answer for this step.

@@ -1,23 +1,14 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` need.
 
-use crate::compat::{choose, operate};
 use crate::facts;
 use crate::parameters::Parameters;
 use crate::system::Setup;
-use design_kit::claim::ReplayTests;
 
-pub use crate::recording::record;
 pub use crate::sampling::sample;
 pub use crate::schedule::Schedule;
 pub use crate::system::journal::Entry;
 pub use crate::trial::example::last_overlap;
 pub use crate::trial::invariants::{first_violation, outdated_lag_warning};
-
-/// The choose step's tests whose replays show a claim's scenarios.
-pub const CHOOSE_REPLAY_TESTS: &ReplayTests = choose::REPLAY_TESTS;
-
-/// The operate step's tests whose replays show a claim's scenarios.
-pub const OPERATE_REPLAY_TESTS: &ReplayTests = operate::REPLAY_TESTS;
 
 /// The setup that the lab starts with.
 pub fn default_setup(seed: u64) -> Setup {

@@ -12,15 +12,13 @@
 //! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], [`experiments`] | The numbers in the text, and the ledger's simulations |
 //! | [`format`](mod@format) | Formats numbers for verdicts and figures |
-//! | `sampling`, `recording` | Record a run for the essay's live figures, and for a grid in an older `live.toml` |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `sampling` | The runs that the essay's figures replay |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
-mod compat;
 pub mod experiments;
 pub mod facts;
 pub mod format;
@@ -35,7 +33,6 @@ mod parameters;
 pub mod policy;
 pub mod predict;
 pub mod probes;
-mod recording;
 pub mod repair;
 pub mod rules;
 mod sampling;
@@ -57,9 +54,6 @@ pub use operate::Answer;
 pub use policy::{Action, Observation, Policy, Site};
 pub use sim::{Time, ms, secs};
 pub use system::Way;
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Plan, Quantity, Seen, claims, words};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "08-coast-to-coast-failover";

@@ -8,9 +8,6 @@ use crate::{FOLDER, misconceptions};
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 /// Your policy.
 pub type Answer = Box<dyn Policy>;
 

@@ -26,11 +26,11 @@ pub(crate) static OVERVIEW: Overview = Overview {
     ],
     conditional_knobs,
     scenarios: &[
-        LabScenario::new("43 s partition", &[]).formerly("a-cut-of-43-seconds"),
-        LabScenario::new("5-minute partition", &[("cut", "300")]).formerly("a-cut-of-five-minutes"),
-        LabScenario::new("flapping link", &[("flaps", "5")]).formerly("the-link-comes-and-goes"),
-        LabScenario::new("one-way partition", &[("way", "from-east")]).formerly("the-east-only-hears"),
-        LabScenario::new("East databases lost", LOSS).formerly("the-east's-databases-are-lost"),
+        LabScenario::new("43 s partition", &[]),
+        LabScenario::new("5-minute partition", &[("cut", "300")]),
+        LabScenario::new("flapping link", &[("flaps", "5")]),
+        LabScenario::new("one-way partition", &[("way", "from-east")]),
+        LabScenario::new("East databases lost", LOSS),
     ],
     ..Overview::DEFAULT
 };

@@ -7,10 +7,10 @@ use crate::system::{BEGIN, Setup, Trouble, Way, Wrong, flapping};
 use design_kit::lab::KnobValues;
 use sim::{Time, secs};
 
-/// The value of each knob, under the knob's name and in its unit. Claims, attacks and experiments may set values that
+/// The value of each knob, under the knob's name and in its unit. Attacks and experiments may set values that
 /// the knobs can't take.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Parameters {
+pub(crate) struct Parameters {
     pub(crate) promote_after: f64,
     pub(crate) freeze_after: f64,
     pub(crate) max_lag: f64,

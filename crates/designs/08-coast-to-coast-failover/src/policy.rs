@@ -3,9 +3,6 @@
 use sim::{Time, secs};
 use std::fmt;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// How long the system has been healthy when a run starts. A policy's durations and its clock go back this far.
 pub(crate) const PAST: Time = secs(90 * 24 * 3_600);
 

@@ -104,7 +104,6 @@ fn note(batches: &mut Batches, _: Time, entry: &BatchEntry) {
         BatchStep::Sent { writes, to } => {
             coast.insert(entry.sent, Batch { writes: writes.into(), to, is_acknowledged: false });
         }
-        BatchStep::Accepted { .. } => {}
         BatchStep::Acknowledged => coast.get_mut(&entry.sent).expect("it was sent").is_acknowledged = true,
     }
 }

@@ -66,10 +66,6 @@ pub struct Setup {
     pub tick: Time,
     /// The clock drift of the East's orchestrator, in parts per million. A positive value means that it runs fast.
     pub drift_ppm: f64,
-    /// Scales the time without a majority that a policy observes. It is 1 except in a claim's bottleneck check.
-    pub freeze_hurry: f64,
-    /// Like `freeze_hurry`, for the times that lead to a promotion.
-    pub promote_hurry: f64,
     /// The faults.
     pub troubles: Vec<Trouble>,
     /// When the applications stop writing.
@@ -92,8 +88,6 @@ impl Default for Setup {
             group_commit: ms(50),
             tick: secs(1),
             drift_ppm: 0.0,
-            freeze_hurry: 1.0,
-            promote_hurry: 1.0,
             troubles: Vec::new(),
             end: secs(40),
             repair: Givens::default(),

@@ -12,7 +12,6 @@ use design_kit::lab::{Fact, LabSettings};
 use design_kit::replay::Replay;
 use judge::{Verdict, at_least, at_most};
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 
 /// The policy that the attack must defeat.
 const TARGET: BuiltInPolicy = BuiltInPolicy::ClockAndToken;
@@ -36,20 +35,8 @@ pub struct Attack {
 ///
 /// It passes if a late write is accepted only by the store that learns tokens from writes alone.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The same incident with each of the two stores.

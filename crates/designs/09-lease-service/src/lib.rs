@@ -9,13 +9,11 @@
 //! | `misconceptions`, `trial::summary`, `trial::example` | How a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison`, `replay` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
-//! | `compat` | Names and three-part claims from earlier releases |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;
 mod comparison;
-mod compat;
 pub mod facts;
 #[doc(hidden)]
 pub mod internal;
@@ -39,9 +37,6 @@ pub use calculate::exactly_down;
 pub use judge::{Percent, at_least, at_most, percent};
 pub use policy::{Answer, Kind, Observation, Policy, Request};
 pub use sim::{Time, ms, secs};
-
-#[doc(hidden)]
-pub use compat::{Claim, Expect, Limit, Quantity, Seen, claims};
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "09-lease-service";

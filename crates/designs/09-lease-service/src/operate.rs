@@ -8,9 +8,6 @@ use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;
 
-#[doc(hidden)]
-pub use crate::compat::operate::*;
-
 /// A scenario that tests a policy.
 pub type Scenario = design_kit::trial::Scenario<Answer, Measured>;
 

@@ -36,10 +36,10 @@ pub(crate) static OVERVIEW: Overview = Overview {
     conditional_knobs,
     scenarios: &[
         LabScenario::new("pauses of all lengths", &[]),
-        LabScenario::new("40 s pause", LONG_PAUSE).formerly("paused-for-40-seconds"),
-        LabScenario::new("40 s partition", PARTITION).formerly("cut-off-for-40-seconds"),
-        LabScenario::new("holder crash", CRASH).formerly("the-holder-dies"),
-        LabScenario::new("30 s lock service outage", OUTAGE).formerly("no-lock-service-for-30-seconds"),
+        LabScenario::new("40 s pause", LONG_PAUSE),
+        LabScenario::new("40 s partition", PARTITION),
+        LabScenario::new("holder crash", CRASH),
+        LabScenario::new("30 s lock service outage", OUTAGE),
     ],
     ..Overview::DEFAULT
 };

@@ -2,9 +2,6 @@
 
 use sim::Time;
 
-#[doc(hidden)]
-pub use crate::compat::Seen;
-
 /// The information available to a holder before each round.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Observation {

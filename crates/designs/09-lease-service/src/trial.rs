@@ -15,7 +15,7 @@ use design_kit::Axis;
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
-use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::experiment::{Experiment, ScenarioSpec};
 use design_kit::format::percentage;
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
@@ -42,11 +42,6 @@ impl Merge for Measured {
     fn merge(&mut self, other: &Self) {
         self.totals.merge(&other.totals);
     }
-}
-
-/// Runs a system with each of `runs` seeds and pools the results.
-pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
-    pool_runs(runs, |seed| SystemRun::new(system, policy, seed).finish().totals())
 }
 
 impl Experiment for Measured {

@@ -1,6 +1,4 @@
-//! The modules within each design have no import cycles, and current code does not depend on `compat` or `internal`.
-//!
-//! `internal` may refer to `compat`, so that the tests can reach it.
+//! The modules within each design have no import cycles, and only tests use `internal`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
@@ -25,21 +23,6 @@ fn crate_references(code: &str) -> Vec<&str> {
     names
 }
 
-/// Removes the re-exports that keep released paths working.
-fn without_compat_exports(code: &str) -> String {
-    code.replace("#[doc(hidden)]\npub use crate::compat::", "")
-}
-
-/// `compat` and the names that a crate's root re-exports from it, which are other ways to reach it.
-fn compat_names(library: &str) -> BTreeSet<String> {
-    let exports = library.replace("crate::", "").replace("pub use compat::", "crate::");
-    crate_references(&exports)
-        .into_iter()
-        .chain(["compat"])
-        .map(String::from)
-        .collect()
-}
-
 fn import_graph(src: &Path) -> Graph {
     let mut graph = Graph::new();
     for entry in WalkDir::new(src) {
@@ -50,12 +33,12 @@ fn import_graph(src: &Path) -> Graph {
         let relative = path.strip_prefix(src).unwrap().with_extension("");
         let module = relative.iter().next().unwrap().to_str().unwrap();
         let text = fs::read_to_string(&path).unwrap();
-        // A design that was created from an earlier release's template has unit tests, which may import anything.
+        // Unit tests may import anything.
         let without_tests = text.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
         let code = without_tests
             .lines()
             .filter(|line| !line.trim_start().starts_with("//"));
-        let code = without_compat_exports(&code.collect::<Vec<_>>().join("\n"));
+        let code = code.collect::<Vec<_>>().join("\n");
         let others = crate_references(&code).into_iter().filter(|name| *name != module);
         graph.entry(module.into()).or_default().extend(others.map(String::from));
     }
@@ -85,22 +68,6 @@ fn no_design_has_an_import_cycle() {
 }
 
 #[test]
-fn only_re_exports_refer_to_compat() {
-    for design in designs::DESIGNS {
-        let folder = design.manifest().unwrap().folder();
-        let src = Path::new(env!("CARGO_MANIFEST_DIR")).join(&folder).join("src");
-        let retired = compat_names(&fs::read_to_string(src.join("lib.rs")).unwrap());
-        for (module, imports) in import_graph(&src) {
-            let used: Vec<_> = imports.intersection(&retired).collect();
-            assert!(
-                ["compat", "internal"].contains(&module.as_str()) || used.is_empty(),
-                "{folder}: `{module}` imports {used:?}; move what it needs out of `compat`"
-            );
-        }
-    }
-}
-
-#[test]
 fn only_tests_use_internal() {
     for design in designs::DESIGNS {
         let folder = design.manifest().unwrap().folder();
@@ -109,20 +76,6 @@ fn only_tests_use_internal() {
             assert!(!imports.contains("internal"), "{folder}: `{module}` imports `internal`");
         }
     }
-}
-
-#[test]
-fn an_import_from_compat_is_detected() {
-    let retired = compat_names("pub use policy::Policy;\npub use compat::{Plan, claims};");
-    let is_detected = |code| {
-        let code = without_compat_exports(code);
-        crate_references(&code).into_iter().any(|name| retired.contains(name))
-    };
-    assert!(is_detected("use crate::compat::claims::RUNS;"));
-    assert!(is_detected("use crate::claims::RUNS;"));
-    assert!(is_detected("use crate::{FOLDER, Plan};"));
-    assert!(!is_detected("use crate::Policy;"));
-    assert!(!is_detected("#[doc(hidden)]\npub use crate::compat::choose::*;"));
 }
 
 #[test]

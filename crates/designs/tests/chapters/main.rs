@@ -1,7 +1,6 @@
 //! Every design behaves as its chapter says.
 
 mod briefs;
-mod claims;
 mod figures;
 mod imports;
 mod knobs;
@@ -10,7 +9,6 @@ mod maps;
 mod overviews;
 mod playback;
 mod replays;
-mod scenarios;
 mod series;
 
 /// What the brief of a design gives, by key.

@@ -119,7 +119,7 @@ fn attacks() {
     ];
     for_random(60, times, |(at, pause, delay)| {
         ATTACK.set(Attack { pauses_at: ms(at), pauses_for: ms(pause), delay: ms(delay) });
-        let report = attack::strike(|| ATTACK.get()).report();
+        let report = attack::run(|| ATTACK.get()).report();
         let system = System {
             strikes: Some(ms(at)),
             lasts: ms(pause),

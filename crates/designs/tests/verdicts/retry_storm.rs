@@ -134,7 +134,7 @@ fn attacks() {
     // Both policies can handle these request rates without an attack.
     for_random(4, (240.0..360.0, 1_200..1_500_u64), |(requests_per_second, stall)| {
         ATTACK.set(Attack { requests_per_second, capacity_left: percent(0), lasting: ms(stall) });
-        let report = attack::strike(|| ATTACK.get()).report();
+        let report = attack::run(|| ATTACK.get()).report();
         let [target, control] =
             [100, 20].map(|budget| success_rate_after(ATTACK.get(), budget, &report.evidence.seeds));
         let observed = observations(&report);

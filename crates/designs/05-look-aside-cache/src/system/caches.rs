@@ -6,7 +6,6 @@ use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::policy::{Observation, OnError, OnMiss, Policy};
 use design_kit::journal;
-use design_kit::recording::Look;
 use sim::parts::{Arrivals, InFlight, Key, slice_at};
 use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, ms, secs};
 
@@ -121,16 +120,6 @@ impl Caches {
         index as u32 % self.system.nodes
     }
 
-    /// How a recording draws a key.
-    pub(crate) fn look_of(&self, index: usize, now: Time) -> Look {
-        match self.keys[index] {
-            KeyState { fresh_until: Some(until), .. } if now < until => Look::Healthy,
-            KeyState { queries: 1.., .. } => Look::Busy,
-            KeyState { last_query_at: Some(_), .. } => Look::Broken,
-            _ => Look::Incomplete,
-        }
-    }
-
     /// For each node, the share of its requests that would find a fresh entry.
     pub(crate) fn hit_rates(&self, now: Time) -> Vec<f64> {
         let mut nodes = vec![(0.0, 0.0); self.system.nodes as usize];
@@ -191,13 +180,11 @@ impl Caches {
                 self.slice(now).waited_without_query += u64::from(self.keys[index].queries == 0);
                 self.keys[index].waiting.push(now);
             }
-            OnMiss::ServeStale | OnMiss::Old | OnMiss::Reject | OnMiss::Refuse
-                if self.keys[index].fresh_until.is_none() =>
-            {
+            OnMiss::ServeStale | OnMiss::Reject if self.keys[index].fresh_until.is_none() => {
                 self.slice(now).rejected += 1;
             }
-            OnMiss::ServeStale | OnMiss::Old => self.serve_stale(index, now, HIT_LATENCY),
-            OnMiss::Reject | OnMiss::Refuse => self.slice(now).failed_with_entry += 1,
+            OnMiss::ServeStale => self.serve_stale(index, now, HIT_LATENCY),
+            OnMiss::Reject => self.slice(now).failed_with_entry += 1,
         }
     }
 
@@ -273,7 +260,7 @@ impl Caches {
                     self.slice(now).failed_with_entry += waiting.len() as u64;
                 }
             }
-            OnError::ServeStale | OnError::Old => {
+            OnError::ServeStale => {
                 let waiting = self.take_waiting(index, now);
                 if self.keys[index].fresh_until.is_some() {
                     waiting
@@ -286,7 +273,7 @@ impl Caches {
                 self.slice(now).deleted += u64::from(had_entry);
                 self.keys[index].waiting.clear();
             }
-            OnError::Retry | OnError::FetchAgain => {
+            OnError::Retry => {
                 let patience = self.system.patience;
                 self.keys[index]
                     .waiting

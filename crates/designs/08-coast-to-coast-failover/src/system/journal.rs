@@ -46,8 +46,6 @@ pub(crate) struct BatchEntry {
 pub(crate) enum BatchStep {
     /// The applications sent this many writes to the primary that they know of.
     Sent { writes: u32, to: Site },
-    /// A database appended the batch to its log.
-    Accepted { by: Site, position: usize },
     /// The acknowledgement arrived before the timeout.
     Acknowledged,
 }

@@ -105,16 +105,15 @@ impl Orchestrator {
         if alone != self.alone {
             (self.alone, self.changed) = (alone, Some(self.heard));
         }
-        let Setup { freeze_hurry, promote_hurry, .. } = self.setup;
         let (at, replica) = self.replica;
         let unchanged_for = self.changed.map_or(PAST + now, |at| now - at);
         Observation {
             here: self.here,
             primary: self.primary,
             with_majority: !alone,
-            majority_for: unchanged_for.scale(if alone { freeze_hurry } else { promote_hurry }),
-            primary_silent: (now - self.answered).scale(promote_hurry),
-            stream_silent: (replica.stream_silent + (now - at)).scale(promote_hurry),
+            majority_for: unchanged_for,
+            primary_silent: now - self.answered,
+            stream_silent: replica.stream_silent + (now - at),
             replica_behind: replica.behind.0,
             writes_behind: replica.behind.1,
             since_promotion: self.known_since.map_or(Time::MAX, |at| now - at),

@@ -1,6 +1,6 @@
 //! A database. As the primary, it accepts writes and streams them to its replica until it sees a higher epoch.
 
-use super::journal::{self, BatchStep, Step};
+use super::journal::{self, Step};
 use super::measure::Span;
 use super::{EAST_STORE, Entry, Msg, Setup, Status, WEST_STORE};
 use sim::{Cx, Disk, Id, Node, NodeView, Time, ms, secs};
@@ -195,10 +195,6 @@ impl Node for Store {
             Msg::Write { epoch, writes, sent } => {
                 self.observe_epoch(epoch, cx);
                 if self.leads && self.frozen == 0 {
-                    journal::record_batch(cx.now(), from, sent, || BatchStep::Accepted {
-                        by: journal::site_of(cx.me()),
-                        position: self.log().len(),
-                    });
                     self.accept(writes, cx);
                     cx.send(from, Msg::Took { writes, sent });
                 }

@@ -215,7 +215,7 @@ fn page_latency_is_undefined_without_a_primary() {
 
 #[test]
 fn an_attack_that_ends_before_the_promotion_says_so() {
-    let v = attack::strike(|| Attack { first: Way::FromEast, other_later: secs(5), lasting: secs(29), drift_ppm: 0.0 })
+    let v = attack::run(|| Attack { first: Way::FromEast, other_later: secs(5), lasting: secs(29), drift_ppm: 0.0 })
         .verdict();
     assert!(
         !v.passed && v.instead.contains("the West was never promoted"),
@@ -226,7 +226,7 @@ fn an_attack_that_ends_before_the_promotion_says_so() {
 
 #[test]
 fn an_attack_that_defeats_both_policies_says_why() {
-    let verdict_for = |strike: fn() -> Attack| attack::strike(strike).verdict();
+    let verdict_for = |answer: fn() -> Attack| attack::run(answer).verdict();
     // The East keeps hearing from the others, so it accepts writes until it learns of the promotion.
     let v = verdict_for(|| Attack { first: Way::FromEast, other_later: secs(30), lasting: secs(31), drift_ppm: 0.0 });
     assert!(v.belief.is_none() && v.instead.contains("did not freeze"), "{v}");
@@ -393,7 +393,7 @@ fn the_order_of_the_timeouts_is_not_blamed_when_both_are_too_long() {
 
 #[test]
 fn an_attack_that_nearly_succeeds_is_told_the_remaining_gap() {
-    let v = attack::strike(|| Attack { first: Way::FromEast, other_later: secs(1), lasting: secs(60), drift_ppm: 0.0 })
+    let v = attack::run(|| Attack { first: Way::FromEast, other_later: secs(1), lasting: secs(60), drift_ppm: 0.0 })
         .verdict();
     assert!(v.instead.contains("the East stopped accepting writes 0."), "{v}");
 }

@@ -1,11 +1,9 @@
 //! Design 08: Coast-to-coast failover.
 
 mod chapter;
-mod compat;
 mod examples;
 mod feedback;
 mod model;
-mod recording;
 mod sampling;
 mod trial;
 mod verdicts;

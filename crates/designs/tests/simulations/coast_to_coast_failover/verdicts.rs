@@ -1,26 +1,15 @@
 //! Checks the feedback for design 08's choose step.
 
 use crate::reports::without_diagnosis;
-use designs::coast_to_coast_failover::{
-    Claim, Configuration, Expect, Limit, Plan, Quantity, Settings, at_most, choose, hours,
-};
+use designs::coast_to_coast_failover::{Configuration, Settings, at_most, choose, hours};
 use sim::secs;
 
 fn settings(promote_s: u64, freeze_s: u64, max_lag_s: u64) -> Settings {
     Settings { promote_after: secs(promote_s), freeze_after: secs(freeze_s), max_lag: secs(max_lag_s) }
 }
 
-fn plan(promote_s: u64, freeze_s: u64, max_lag_s: u64) -> Plan {
-    let expects = [
-        Expect::DowntimeInPartition(secs(22), secs(42)),
-        Expect::DowntimeAfterLoss(secs(9), secs(17)),
-    ];
-    let reverses_when = (Quantity::OutageLength, 13.0);
-    Plan {
-        ledger: settings(promote_s, freeze_s, max_lag_s),
-        chat: settings(11, 8, 5),
-        claim: Claim { binding: Limit::FreezeTimeout, expects, reverses_when },
-    }
+fn plan(promote_s: u64, freeze_s: u64, max_lag_s: u64) -> Configuration {
+    Configuration { ledger: settings(promote_s, freeze_s, max_lag_s), chat: settings(11, 8, 5) }
 }
 
 #[test]
@@ -55,12 +44,12 @@ fn a_needless_freeze_and_a_needless_promotion_get_different_feedback() {
 
 #[test]
 fn the_ledger_scenarios_detect_an_early_freeze_and_a_two_second_margin() {
-    let freezes = |plan: fn() -> Plan| {
+    let freezes = |plan: fn() -> Configuration| {
         let trial = choose::ledger_in_a_long_partition().run(plan);
         without_diagnosis(|| trial.freezes(at_most(0.5)).verdict())
     };
     assert!(!freezes(|| plan(115, 83, 5)).passed && freezes(|| plan(115, 105, 5)).passed);
-    let both = |plan: fn() -> Plan| {
+    let both = |plan: fn() -> Configuration| {
         let trial = choose::ledger_in_a_very_long_partition().run(plan);
         without_diagnosis(|| trial.both_coasts(at_most(secs(1))).verdict())
     };
@@ -70,15 +59,15 @@ fn the_ledger_scenarios_detect_an_early_freeze_and_a_two_second_margin() {
 
 #[test]
 fn reused_settings_are_blamed_only_if_they_suit_the_other_service() {
-    let verdict_for = |plan: fn() -> Plan| {
+    let verdict_for = |plan: fn() -> Configuration| {
         choose::ledger_in_a_long_partition()
             .run(plan)
             .stranded(at_most(50))
             .verdict()
     };
-    let v = verdict_for(|| Plan { chat: plan(11, 8, 5).ledger, ..plan(11, 8, 5) });
+    let v = verdict_for(|| Configuration { chat: plan(11, 8, 5).ledger, ..plan(11, 8, 5) });
     assert_eq!(v.belief.as_deref(), Some("one_setting_for_both"), "{v}");
-    let v = verdict_for(|| Plan { chat: plan(60, 50, 5).ledger, ..plan(60, 50, 5) });
+    let v = verdict_for(|| Configuration { chat: plan(60, 50, 5).ledger, ..plan(60, 50, 5) });
     assert_eq!(v.belief, None, "{v}");
 }
 

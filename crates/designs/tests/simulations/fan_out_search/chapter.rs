@@ -5,8 +5,7 @@ use designs::fan_out_search::policy::Policy;
 use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
 use designs::fan_out_search::system::{Cell, CellRun, LEAF_QUANTILES, Storm, Totals};
 use designs::fan_out_search::{
-    Action, Attack, Claim, Configuration, DESIGN, Expect, Hedge, Limit, Observation, Plan, Quantity, Settings,
-    at_least, at_most, attack, choose, operate,
+    Action, Attack, Configuration, DESIGN, Hedge, Observation, Settings, at_least, at_most, attack, choose, operate,
 };
 use judge::percent;
 use sim::{Time, ms, secs};
@@ -168,21 +167,13 @@ fn utilisation_never_exceeds_capacity() {
 }
 
 /// The same settings for every service. `after` is the hedge delay in ms and the budget, if the plan hedges.
-fn plan(after: Option<(u64, u32)>, deadline: u64) -> Plan {
+fn plan(after: Option<(u64, u32)>, deadline: u64) -> Configuration {
     let hedge = after.map_or(Hedge::Never, |(delay, budget)| Hedge::After {
         delay: ms(delay),
         budget: percent(budget),
     });
     let all = Settings { hedge, deadline: ms(deadline) };
-    let claim = Claim {
-        binding: Limit::LeafTail,
-        expects: [
-            Expect::LatencyP99(ms(45), ms(90)),
-            Expect::ExtraRequests(percent(3.5), percent(6)),
-        ],
-        reverses_when: (Quantity::Leaves, 2.0),
-    };
-    Plan { web_search: all, suggestions: all, archive: all, claim }
+    Configuration { web_search: all, suggestions: all, archive: all }
 }
 
 #[test]
@@ -191,7 +182,7 @@ fn the_lab_accepts_the_settings_of_any_plan() {
         || plan(Some((20, 6)), 5_000),
         || plan(Some((2_000, 250)), 0),
         || plan(None, 55),
-    ] as [fn() -> Plan; 3]
+    ] as [fn() -> Configuration; 3]
     {
         let storm = choose::web_search_in_a_storm();
         let lab = choose::Scenario { scenario: scaled_down(storm.scenario), ..storm }
@@ -212,7 +203,7 @@ fn the_lab_accepts_the_settings_of_any_plan() {
 #[test]
 #[ignore = "slow: repeats long simulations"]
 fn only_a_short_deadline_is_diagnosed_as_too_early() {
-    let diagnosis = |plan: fn() -> Plan| {
+    let diagnosis = |plan: fn() -> Configuration| {
         let trial = choose::web_search_in_a_storm().run(plan);
         trial.complete_responses(at_least(percent(55))).verdict().belief
     };
@@ -228,15 +219,9 @@ fn slowing_many_machines_is_not_diagnosed_as_slowing_one() {
     fn slow(machines: f64) -> Attack {
         Attack { queries_per_second: 100.0, machines: percent(machines), factor: 3.0, lasting: secs(4) }
     }
-    let misconception = |answer: fn() -> Attack| attack::strike(answer).verdict().belief;
+    let misconception = |answer: fn() -> Attack| attack::run(answer).verdict().belief;
     assert_eq!(misconception(|| slow(0.5)).as_deref(), Some("worst_is_one_machine"));
     assert_eq!(misconception(|| slow(10.0)), None);
-}
-
-#[test]
-fn a_true_interval_may_cover_every_correct_answer() {
-    let v = choose::claim_of(|| plan(Some((20, 6)), 1_000)).verdict();
-    assert!(v.passed, "{v}");
 }
 
 #[test]
@@ -244,7 +229,7 @@ fn a_true_interval_may_cover_every_correct_answer() {
 fn a_long_deadline_is_not_blamed_on_hedging() {
     let answer = || {
         let hedge = Hedge::After { delay: ms(40), budget: percent(1) };
-        Configuration { archive: Settings { hedge, deadline: ms(1_000) }, ..plan(None, 1_000).into() }
+        Configuration { archive: Settings { hedge, deadline: ms(1_000) }, ..plan(None, 1_000) }
     };
     let report = choose::archive()
         .run(answer)
@@ -282,6 +267,6 @@ fn a_budget_that_is_checked_too_early_is_described_as_a_hypothetical() {
 #[test]
 fn a_short_overload_is_not_described_as_headroom() {
     let short = || Attack { queries_per_second: 320.0, machines: percent(100), factor: 3.0, lasting: ms(200) };
-    let v = attack::strike(short).verdict();
+    let v = attack::run(short).verdict();
     assert!(v.instead.contains("ended before"), "{v}");
 }

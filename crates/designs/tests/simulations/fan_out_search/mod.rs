@@ -1,7 +1,6 @@
 //! Design 02: Fan-out search.
 
 mod chapter;
-mod compat;
 mod examples;
 mod feedback;
 mod recording;

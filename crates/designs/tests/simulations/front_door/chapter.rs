@@ -5,8 +5,8 @@ use designs::front_door::rules::{
     AllAlike, AtRandom, ByWeight, FewestOfSome, FewestOpen, InTurn, Ties, WithoutFailing,
 };
 use designs::front_door::system::{Fault, System, SystemRun, Totals};
-use designs::front_door::{Answer, Claim, DESIGN, Expect, Fleet, Limit, Quantity, Server, Weights, operate};
-use judge::{Percent, Verdict, at_least, at_most, percent};
+use designs::front_door::{Answer, DESIGN, Fleet, Server, Weights, operate};
+use judge::{Verdict, at_least, at_most, percent};
 use sim::{Time, ms, secs};
 
 fn run(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> Totals {
@@ -173,25 +173,6 @@ fn equal_weights_are_blamed_only_when_a_server_fails() {
         .run(equal_weights)
         .error_rate(at_most(percent(1)));
     assert_eq!(fast.verdict().belief.as_deref(), Some("equal_is_fair"));
-}
-
-#[test]
-fn an_interval_that_no_weights_can_miss_is_rejected() {
-    fn claim(low: u64, high: u64) -> Claim {
-        Claim {
-            binding: Limit::Workers,
-            expects: [
-                Expect::SlowP99(ms(low), ms(high)),
-                Expect::HalfFailingSuccessRate(Percent(0.0), Percent(1.0)),
-            ],
-            reverses_when: (Quantity::FailingServers, 8.0),
-        }
-    }
-    let equal_weights = || -> Answer { Box::new(AllAlike) };
-    let v = operate::claim_of(equal_weights, || claim(500, 1_000)).verdict();
-    assert!(v.instead.contains("no weights could miss this interval"), "{v:?}");
-    let v = operate::claim_of(equal_weights, || claim(500, 900)).verdict();
-    assert!(!v.instead.contains("no weights"), "{v:?}");
 }
 
 #[test]

@@ -1,11 +1,9 @@
 //! Design 03: Front door.
 
 mod chapter;
-mod compat;
 mod examples;
 mod feedback;
 mod model;
-mod recording;
 mod rules;
 mod sampling;
 mod trial;

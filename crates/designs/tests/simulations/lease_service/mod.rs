@@ -5,11 +5,11 @@ mod feedback;
 mod made_up;
 
 mod attack {
-    use designs::lease_service::attack::{Attack, strike};
+    use designs::lease_service::attack::{self, Attack};
     use sim::{ms, secs};
 
     fn explanation(attack: fn() -> Attack) -> String {
-        let verdict = strike(attack).verdict();
+        let verdict = attack::run(attack).verdict();
         assert!(!verdict.passed && verdict.belief.is_none(), "{verdict}");
         verdict.instead
     }

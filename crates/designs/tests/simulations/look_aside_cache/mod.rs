@@ -1,10 +1,8 @@
 //! Design 05: Look-aside cache.
 
 mod chapter;
-mod compat;
 mod examples;
 mod feedback;
-mod recording;
 mod sampling;
 
 mod lab {

@@ -2,12 +2,10 @@
 
 use design_kit::slices::{SLICE, Slice};
 use designs::photo_store::choose;
-use designs::photo_store::claims::{relieve, turn};
 use designs::photo_store::sizing::{self, World, on_the_table};
 use designs::photo_store::system::{Phase, Pod, PodRun, SLOW, Totals, steady};
 use designs::photo_store::{
-    Attack, Choice, Claim, Expect, Layout, Plan, Quantity, Resource, at_least, at_most, attack, dollars, gb, kb, ms,
-    percent,
+    Attack, Choice, Configuration, Layout, at_least, at_most, attack, dollars, gb, kb, ms, percent,
 };
 use sim::secs;
 
@@ -55,36 +53,23 @@ fn the_layouts_perform_equally_with_all_metadata_in_memory() {
 
 #[test]
 fn only_relaxing_the_bottleneck_helps() {
-    let world = World::default();
-    let p99 = |resource: Option<Resource>| {
-        let (w, c) = resource.map_or((world, needles(6)), |r| relieve(world, needles(6), r));
-        run(&pod(w, c, 1, 80.0), 5).times.quantile(0.99)
-    };
-    assert!(p99(Some(Resource::Operations)) < p99(None).scale(0.9));
-    assert_eq!(p99(Some(Resource::Space)), p99(None));
-    assert_eq!(p99(Some(Resource::Memory)), p99(None));
+    let (world, choice) = (World::default(), needles(6));
+    let p99 = |world, choice| run(&pod(world, choice, 1, 80.0), 5).times.quantile(0.99);
+    let baseline = p99(world, choice);
+    let (min, max) = world.operation;
+    let faster_disks = World { operation: (min * 10 / 11, max * 10 / 11), ..world };
+    assert!(p99(faster_disks, choice) < baseline.scale(0.9));
+    assert_eq!(p99(World { space: world.space * 1.1, ..world }, choice), baseline);
+    assert_eq!(p99(world, Choice { memory: choice.memory * 1.1, ..choice }), baseline);
 }
 
-#[test]
-fn smaller_images_mean_more_images_in_the_same_space() {
-    let (small, brief) = (turn(Quantity::ImageSize, 8.0), World::default());
-    assert!((small.images / brief.images - 10.0).abs() < 1e-9);
-    assert!(small.index(&needles(6)) > gb(8));
-    assert_eq!(small.room(&needles(6)), 1.0);
-}
-
-/// A plan with needles and three replicas for the photo site. The other services and the claim are filler.
-fn plan(machines: u32, memory: u32) -> Plan {
+/// A plan with needles and three replicas for the photo site. The other services are filler.
+fn plan(machines: u32, memory: u32) -> Configuration {
     let photos = Choice { memory: gb(memory), ..needles(machines) };
-    let expects = [
-        Expect::Price(dollars(1), dollars(2)),
-        Expect::BadHourUtilisation(percent(1), percent(2)),
-    ];
-    let claim = Claim { binding: Resource::Operations, expects, reverses_when: (Quantity::Pods, 1.0) };
-    Plan { photos, archive: photos, album: photos, claim }
+    Configuration { photos, archive: photos, album: photos }
 }
 
-fn in_the_bad_hour(plan: fn() -> Plan) -> judge::verdict::Verdict {
+fn in_the_bad_hour(plan: fn() -> Configuration) -> judge::verdict::Verdict {
     choose::photos_in_the_bad_hour()
         .run(plan)
         .reads_p99(at_most(ms(130)))
@@ -92,7 +77,7 @@ fn in_the_bad_hour(plan: fn() -> Plan) -> judge::verdict::Verdict {
 }
 
 #[track_caller]
-fn assert_blames_the_index(plan: fn() -> Plan) {
+fn assert_blames_the_index(plan: fn() -> Configuration) {
     let v = in_the_bad_hour(plan);
     assert!(!v.passed && v.belief.is_none(), "{v}");
     assert!(
@@ -127,13 +112,13 @@ fn too_little_memory_is_told_apart_from_too_few_machines() {
 /// If the layout is what costs too much, the verdict asks about layouts rather than spare machines.
 #[test]
 fn an_expensive_layout_prompts_a_question_about_layouts() {
-    let question = |plan: fn() -> Plan| {
+    let question = |plan: fn() -> Configuration| {
         let trial = choose::photos_in_the_bad_hour().run(plan);
         trial.price(at_most(dollars(65_000))).verdict().ask
     };
     let files = question(|| {
         let p = plan(6, 128);
-        Plan { photos: Choice { layout: Layout::Files, ..p.photos }, ..p }
+        Configuration { photos: Choice { layout: Layout::Files, ..p.photos }, ..p }
     });
     assert!(files.contains("each of the two layouts"), "{files}");
     let spare = question(|| plan(12, 8));
@@ -199,7 +184,7 @@ fn a_hit_rate_drop_leaves_a_backlog_if_there_are_too_few_disks() {
     assert!(SLICE * last > secs(10) && SLICE * last < secs(17), "slice {last}");
 }
 
-fn archive(choice: fn() -> Plan) -> judge::Verdict {
+fn archive(choice: fn() -> Configuration) -> judge::Verdict {
     choose::archive_in_the_bad_hour()
         .run(choice)
         .photos_left(at_least(percent(99.9)))
@@ -210,13 +195,13 @@ fn archive(choice: fn() -> Plan) -> judge::Verdict {
 
 #[test]
 fn failed_reads_do_not_count_as_fast() {
-    let v = archive(|| Plan { archive: Choice { copies: 1, ..needles(1) }, ..plan(6, 8) });
+    let v = archive(|| Configuration { archive: Choice { copies: 1, ..needles(1) }, ..plan(6, 8) });
     assert!(
         v.instead.contains("1 machine and cost $13,520, and no reads completed"),
         "{v}"
     );
     assert!(!v.assumes.contains("p99"), "{v}");
-    let at_the_peak = |plan: fn() -> Plan| {
+    let at_the_peak = |plan: fn() -> Configuration| {
         choose::photos_at_the_daily_peak()
             .run(plan)
             .price(at_most(dollars(65_000)))
@@ -229,8 +214,8 @@ fn failed_reads_do_not_count_as_fast() {
 
 #[test]
 fn overprovisioning_the_archive_is_attributed_to_the_right_misconception() {
-    fn bought(machines: u32, copies: u32) -> Plan {
-        Plan { archive: Choice { copies, ..needles(machines) }, ..plan(6, 8) }
+    fn bought(machines: u32, copies: u32) -> Configuration {
+        Configuration { archive: Choice { copies, ..needles(machines) }, ..plan(6, 8) }
     }
     let outcome = |v: judge::Verdict| v.belief.unwrap_or_default();
     assert_eq!(outcome(archive(|| bought(30, 2))), "");
@@ -240,26 +225,9 @@ fn overprovisioning_the_archive_is_attributed_to_the_right_misconception() {
 }
 
 #[test]
-fn an_old_claim_accepts_any_true_price_interval_within_the_width_limit() {
-    fn with(low: u32, high: u32) -> Plan {
-        let p = plan(6, 8);
-        let expects = [
-            Expect::Price(dollars(low), dollars(high)),
-            Expect::BadHourUtilisation(percent(65), percent(75)),
-        ];
-        Plan { claim: Claim { expects, reverses_when: (Quantity::Pods, 6.7), ..p.claim }, ..p }
-    }
-    let v = choose::claim_of(|| with(45_000, 65_000)).verdict();
-    assert!(v.passed, "{v}");
-    for wrong in [|| with(10_000, 90_000), || with(55_000, 65_000)] {
-        assert!(!choose::claim_of(wrong).verdict().passed);
-    }
-}
-
-#[test]
 fn impossible_hardware_is_rejected_before_it_is_measured() {
-    fn with_memory(size: f64) -> Plan {
-        Plan { photos: Choice { memory: gb(size), ..needles(20) }, ..plan(6, 8) }
+    fn with_memory(size: f64) -> Configuration {
+        Configuration { photos: Choice { memory: gb(size), ..needles(20) }, ..plan(6, 8) }
     }
     for impossible in [|| with_memory(-150.0), || with_memory(f64::NAN), || plan(2, 8)] {
         let v = in_the_bad_hour(impossible);
@@ -283,19 +251,19 @@ fn a_failure_names_only_the_setting_that_fixes_it() {
 #[test]
 fn an_attack_that_nearly_works_is_told_so() {
     let near = || Attack { image: kb(8), requests_per_second: 10_500.0, edge_hits: percent(80) };
-    let v = attack::strike(near).verdict();
+    let v = attack::run(near).verdict();
     assert!(v.instead.starts_with("you are close") && v.belief.is_none(), "{v}");
 }
 
 #[test]
 fn overload_before_the_drop_is_not_blamed_on_the_drop() {
-    let outcome = |plan: fn() -> Plan| {
+    let outcome = |plan: fn() -> Configuration| {
         let trial = choose::photos_in_the_bad_hour().run(plan);
         trial.reads_p99(at_most(ms(130))).verdict()
     };
     let v = outcome(|| plan(4, 8));
     assert_eq!(v.belief.as_deref(), Some("ten_points_are_ten_per_cent"), "{v}");
-    let v = outcome(|| Plan { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
+    let v = outcome(|| Configuration { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
     assert!(
         !v.passed && v.belief.as_deref() != Some("ten_points_are_ten_per_cent"),
         "{v}"

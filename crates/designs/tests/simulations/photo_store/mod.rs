@@ -1,9 +1,7 @@
 //! Design 01: Photo store.
 
 mod chapter;
-mod compat;
 mod model;
-mod recording;
 mod sampling;
 mod steps;
 

@@ -6,8 +6,8 @@ use designs::quorum_store::system::{
     Baskets, Delays, Merged, Paired, Pairs, Repair, Settings, Setup, StoreRun, Trouble, When, Work, Wrong,
 };
 use designs::quorum_store::{
-    Answer, Attack, Claim, Expect, Keep, Limit, Observation, Percent, Plan, Quantity, Version, after, at_least,
-    at_most, attack, choose, operate, percent,
+    Answer, Attack, Configuration, Keep, Observation, Percent, Version, after, at_least, at_most, attack, choose,
+    operate, percent,
 };
 use sim::{Dist, Time, ms, secs};
 
@@ -250,16 +250,11 @@ fn repairing_only_recent_writes_is_not_diagnosed_as_never_repairing() {
 }
 
 /// A plan with the same quorums for all three services.
-fn plan_with(settings: Settings) -> Plan {
-    Plan {
+fn plan_with(settings: Settings) -> Configuration {
+    Configuration {
         basket: settings,
         prices: Settings { repair: Repair::Hints, ..settings },
         history: settings,
-        claim: Claim {
-            binding: Limit::WriteDelay,
-            expects: [Expect::WritesP999(ms(8), ms(14)), Expect::ReadsP999(ms(1), ms(2))],
-            reverses_when: (Quantity::ReadAfterMs, 20.0),
-        },
     }
 }
 
@@ -285,7 +280,7 @@ fn the_one_zone_misconception_needs_exactly_one_zone_down() {
 
 #[test]
 fn the_slow_replies_misconception_needs_slow_replies() {
-    let v = attack::strike(|| Attack {
+    let v = attack::run(|| Attack {
         write: [after(ms(1)); 3],
         first: [after(ms(1)); 3],
         pause: ms(1),

@@ -1,11 +1,9 @@
 //! Design 07: Shopping-basket store.
 
 mod chapter;
-mod compat;
 mod examples;
 mod feedback;
 mod model;
-mod recording;
 mod steps;
 mod trial;
 

@@ -1,11 +1,12 @@
 //! Versions and baskets in the simulated store, and the numbers that the chapter takes from it.
 
+use designs::quorum_store::choose;
 use designs::quorum_store::internal::{
-    FAULT_DURATION, IDS_PER_COORDINATOR, PAGE_DELAY_MS, bill, change, given, nth_item, run_healthy, update_ids,
+    FAULT_DURATION, IDS_PER_COORDINATOR, bill, change, given, nth_item, run_healthy, update_ids,
 };
 use designs::quorum_store::policy::{Keep, Version};
 use designs::quorum_store::rules::Merge;
-use designs::quorum_store::system::{Baskets, HINTS_EVERY, Pairs, Setup, TIME_OUT, ZONES};
+use designs::quorum_store::system::{Baskets, HINTS_EVERY, Pairs, Setup, TIME_OUT, When, Work, ZONES};
 use sim::Time;
 
 #[test]
@@ -49,12 +50,16 @@ fn update_ids_are_unique_across_coordinators() {
 #[test]
 fn the_simulation_matches_the_brief() {
     let baskets = Baskets::default();
+    let Work::Pairs(Pairs { read: When::After(page_delay), .. }) = choose::basket().scenario.spec.system.setup.work
+    else {
+        panic!("the baskets are not read at a fixed time after their writes");
+    };
     for (key, run) in [
         ("copies", f64::from(Setup::default().settings.copies)),
         ("zones", f64::from(ZONES)),
         ("writes", 1.0 / Pairs::default().every.as_secs()),
         ("time_out", TIME_OUT.as_ms()),
-        ("page", PAGE_DELAY_MS),
+        ("page", page_delay.as_ms()),
         ("patience", baskets.patience.as_ms()),
         ("hints_every", HINTS_EVERY.as_secs()),
         ("cut_lasts", FAULT_DURATION.as_secs()),

@@ -6,7 +6,7 @@ use designs::retry_storm::lab::LAB;
 use designs::retry_storm::rules::{Breaker, NeverRetry, Opens, RetryUpTo};
 use designs::retry_storm::system::{System, SystemRun, Totals, Trouble};
 use designs::retry_storm::{Answer, Failure, Gate, Next, Observation, Policy, calculate, choose, operate};
-use designs::retry_storm::{Claim, Expect, Limit, Plan, Quantity, Settings};
+use designs::retry_storm::{Configuration, Settings};
 use judge::{Verdict, at_least, at_most, percent};
 use sim::{Time, ms, secs};
 use std::sync::{Arc, Mutex};
@@ -390,15 +390,7 @@ fn a_queue_longer_than_the_user_deadline_is_diagnosed() {
         .run(|| {
             let settings =
                 |queue, tries| Settings { queue, time_out: secs(1), tries, retry_limit: percent(10), calls: 1 };
-            let claim = Claim {
-                binding: Limit::Timeout,
-                expects: [
-                    Expect::LatencyP99(ms(900), ms(1_500)),
-                    Expect::RetryRate(percent(1.5), percent(3)),
-                ],
-                reverses_when: (Quantity::StallSeconds, 0.95),
-            };
-            Plan { checkout: settings(250, 3), feed: settings(250, 1), batch: settings(250, 2), claim }
+            Configuration { checkout: settings(250, 3), feed: settings(250, 1), batch: settings(250, 2) }
         })
         .success_rate(at_least(percent(67)))
         .verdict();

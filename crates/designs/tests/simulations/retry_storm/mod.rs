@@ -1,7 +1,6 @@
 //! Design 04: Retries to a slow dependency.
 
 mod chapter;
-mod compat;
 mod feedback;
 mod model;
 mod recording;

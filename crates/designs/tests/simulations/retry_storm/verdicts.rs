@@ -9,7 +9,7 @@ use sim::{Time, ms, secs};
 #[test]
 fn an_attack_that_drains_too_slowly_is_told_so() {
     let answer = || Attack { requests_per_second: 400.0, capacity_left: percent(0), lasting: ms(1_350) };
-    let v = attack::strike(answer).verdict();
+    let v = attack::run(answer).verdict();
     assert!(
         !v.passed && v.instead.contains("the backlog drains, but too slowly"),
         "{v}"
@@ -48,18 +48,6 @@ fn a_retry_is_sent_within_30_s() {
     let totals = SystemRun::new(&system, &mut policy, 1).finish().totals();
     assert_eq!(totals.span(Time::ZERO, secs(30)).retries, 0);
     assert!(totals.span(secs(30), secs(40)).retries > 100);
-}
-
-#[test]
-fn refuse_from_release_0_3_is_importable_and_rejects_requests() {
-    use Gate::*;
-    assert_eq!(Refuse, Reject);
-    assert_ne!(Refuse, Send);
-    assert_ne!(Reject, Send);
-    let answer = || -> Answer { Box::new(Constant(Refuse, Next::GiveUp)) };
-    let trial = operate::some_attempts_lost().run(answer);
-    let v = trial.success_rate(at_least(percent(99.5))).verdict();
-    assert!(v.instead.contains("100.0% of requests were rejected locally"), "{v}");
 }
 
 /// Keeps to a retry budget, except at moderate request rates.

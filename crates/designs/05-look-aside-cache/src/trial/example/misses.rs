@@ -56,7 +56,7 @@ pub(super) fn read(run: &Run<'_>) -> Option<Log> {
             Step::Failed { action, .. } => {
                 log.last_failure = Some((at, *entry));
                 let has_missed = || log.misses.iter().any(|miss| miss.key == entry.key);
-                if log.first_retry.is_none() && matches!(action, OnError::Retry | OnError::FetchAgain) && has_missed() {
+                if log.first_retry.is_none() && matches!(action, OnError::Retry) && has_missed() {
                     log.first_retry = Some((at, entry.key));
                 }
             }
@@ -99,16 +99,9 @@ impl Log {
         let action = match misconception {
             // These are about what happens to a query, although more requests may be waiting for one.
             Some("an_error_is_honest" | "merging_saves_a_cold_cache" | "who_has_nothing_may_ask") => OnMiss::Fetch,
-            _ => [
-                OnMiss::Fetch,
-                OnMiss::Wait,
-                OnMiss::ServeStale,
-                OnMiss::Reject,
-                OnMiss::Old,
-                OnMiss::Refuse,
-            ]
-            .into_iter()
-            .max_by_key(|action| with(*action).count())?,
+            _ => [OnMiss::Fetch, OnMiss::Wait, OnMiss::ServeStale, OnMiss::Reject]
+                .into_iter()
+                .max_by_key(|action| with(*action).count())?,
         };
         with(action).nth(with(action).count() / 2).copied()
     }

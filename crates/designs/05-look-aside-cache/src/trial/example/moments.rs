@@ -49,10 +49,7 @@ fn is_failure((_, entry): &&Timed) -> bool {
 }
 
 fn is_retry((_, entry): &&Timed) -> bool {
-    matches!(
-        entry.step,
-        Step::Failed { action: OnError::Retry | OnError::FetchAgain, .. }
-    )
+    matches!(entry.step, Step::Failed { action: OnError::Retry, .. })
 }
 
 fn add_faults(story: &mut Story, system: &System, until: Time) {
@@ -187,7 +184,7 @@ fn add_request(story: &mut Story, run: &Run<'_>, miss: &Miss, before: &[Timed], 
             };
             story.push(event(failed));
             match entry.step {
-                Step::Failed { action: OnError::Retry | OnError::FetchAgain, .. } => {
+                Step::Failed { action: OnError::Retry, .. } => {
                     let later = after.iter().filter(is_retry).filter(|(later, _)| later > at);
                     later.for_each(|retry| story.push(event(retry)));
                     failure(miss.at + run.system.patience, "the request times out with no result")
@@ -201,7 +198,7 @@ fn add_request(story: &mut Story, run: &Run<'_>, miss: &Miss, before: &[Timed], 
                 _ => failure(*at, "the request fails, and the key still has no entry"),
             }
         }
-        (_, OnMiss::ServeStale | OnMiss::Old) => failure(miss.at, "there is no entry to serve, so the request fails"),
+        (_, OnMiss::ServeStale) => failure(miss.at, "there is no entry to serve, so the request fails"),
         _ => failure(miss.at, "the request fails"),
     }
 }
