@@ -4,7 +4,7 @@ use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::knobs::{HIT_RATE, HIT_RATE_DROP, IMAGE_SIZE, IMAGES, MACHINES_DOWN, REQUEST_RATE};
 use crate::lab::settings_for;
-use crate::sizing::{Choice, Layout, PROMISE, World};
+use crate::sizing::{Choice, Layout, P99_SLO, World};
 use crate::system::{Pod, Totals, steady};
 use crate::trial::{pooled, time};
 use design_kit::Comparison;
@@ -84,7 +84,7 @@ impl AttackOutcome for Outcome {
     fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
         let times = |both: &[Totals; 2]| {
             let [lean, roomy] = both.each_ref().map(|t| time(p99(t)));
-            format!("{lean} with 4 GB and {roomy} with 32 GB (SLO: {} ms)", PROMISE.as_ms())
+            format!("{lean} with 4 GB and {roomy} with 32 GB (SLO: {} ms)", P99_SLO.as_ms())
         };
         if !self.baseline.iter().all(meets_slo) {
             let observed = format!(
@@ -123,7 +123,7 @@ impl AttackOutcome for Outcome {
             unit: "ms",
             decimals: 0,
         };
-        let slo = PROMISE.as_ms();
+        let slo = P99_SLO.as_ms();
         let baseline = p99(&self.baseline[0]).max(p99(&self.baseline[1]));
         let [lean, roomy] = self.attacked.each_ref().map(p99);
         vec![
@@ -166,8 +166,8 @@ pub(crate) fn world(attack: &Attack) -> World {
         images: stored / attack.image,
         image: attack.image,
         requests: attack.requests_per_second,
-        hits: attack.edge_hits,
-        fall: percent(0),
+        hit_rate: attack.edge_hits,
+        hit_rate_drop: percent(0),
         ..brief
     }
 }
@@ -175,7 +175,7 @@ pub(crate) fn world(attack: &Attack) -> World {
 /// Both designs under an attack's workload.
 fn pods(attack: &Attack) -> [Pod; 2] {
     let world = world(attack);
-    designs().map(|choice| Pod { world, choice, lost: 1, phases: steady(world.hits, ms(500), secs(5)) })
+    designs().map(|choice| Pod { world, choice, machines_down: 1, phases: steady(world.hit_rate, ms(500), secs(5)) })
 }
 
 fn measure(attack: &Attack) -> [Totals; 2] {
@@ -209,16 +209,16 @@ pub(crate) fn replay(attack: &Attack, seed: u64) -> Replay {
 }
 
 fn p99(t: &Totals) -> Time {
-    t.times.quantile(0.99)
+    t.latencies.quantile(0.99)
 }
 
 fn meets_slo(t: &Totals) -> bool {
-    p99(t) <= PROMISE
+    p99(t) <= P99_SLO
 }
 
 /// Whether p99 latency is within 25% of the SLO, on either side.
 fn is_near_slo(t: &Totals) -> bool {
-    (PROMISE.scale(0.75)..=PROMISE.scale(1.25)).contains(&p99(t))
+    (P99_SLO.scale(0.75)..=P99_SLO.scale(1.25)).contains(&p99(t))
 }
 
 /// Formats the rate of reads that reach the store.
@@ -244,7 +244,7 @@ fn why_it_survived(o: &Outcome) -> String {
     } else if is_near_slo(lean) {
         format!(
             "you are close: the index took {index}, and the 4 GB design met the SLO with only {} to spare",
-            time(PROMISE - p99(lean))
+            time(P99_SLO - p99(lean))
         )
     } else {
         format!("the index took {index}, more than fits in 4 GB, but the disks had enough headroom for the lookups")
@@ -254,8 +254,8 @@ fn why_it_survived(o: &Outcome) -> String {
          disk utilisation was {}",
         o.attack.edge_hits,
         reads_per_second(&o.attack),
-        lean.per_read(),
-        Percent::of(lean.busy())
+        lean.operations_per_read(),
+        Percent::of(lean.utilisation())
     )
 }
 
@@ -269,8 +269,8 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
             format!(
                 "you are close. The 4 GB design missed the SLO, as it should, but the 32 GB design missed it too, by \
                  {}, because its reads took {:.2} disk operations",
-                time(p99(&o.attacked[1]) - PROMISE),
-                o.attacked[1].per_read()
+                time(p99(&o.attacked[1]) - P99_SLO),
+                o.attacked[1].operations_per_read()
             )
         },
         ask: |_| "how large is each machine's index under your attack, and how much memory does each design have?",
@@ -283,7 +283,7 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
             format!(
                 "the 32 GB design also missed the SLO, with {:.2} disk operations per read, so your attack does not \
                  tell the two designs apart",
-                o.attacked[1].per_read()
+                o.attacked[1].operations_per_read()
             )
         },
         ask: |_| "how large is each machine's index under your attack, and how much memory does each design have?",
@@ -297,7 +297,7 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
                 "the same 36 TB held {:.0} million images instead of 450 million, and a read still took {:.2} disk \
                  operations",
                 world(&o.attack).images / 1e6,
-                o.attacked[0].per_read()
+                o.attacked[0].operations_per_read()
             )
         },
         ask: |_| "what does the store keep for each image, regardless of the image's size?",
@@ -310,7 +310,7 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
         ask: |o| {
             if index_fits_in_both(&o.attack) {
                 "which of your settings determines the size of the index?"
-            } else if o.attacked[0].per_read() > 1.5 {
+            } else if o.attacked[0].operations_per_read() > 1.5 {
                 "how many of these reads per second would saturate 60 disks, and which two of your settings determine \
                  the read rate?"
             } else {

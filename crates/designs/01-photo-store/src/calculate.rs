@@ -1,7 +1,7 @@
 //! Step `calculate`: checks the formulas for the disks that each resource requires, and for the bottleneck.
 
 use crate::FOLDER;
-use crate::sizing::{DISKS, Needs, Resource, World, on_the_table};
+use crate::sizing::{DISKS, Needs, Resource, World, designs_in_brief};
 use crate::system::{Pod, Totals, steady};
 use crate::trial::pooled;
 use design_kit::experiment::Experiment;
@@ -226,11 +226,15 @@ pub fn for_operations(f: DisksFor) -> Formula {
     };
     let (load, store) = brief();
     // Given the simulated utilisation, the formula should return the number of disks that the pod has.
-    let (world, choice) = (World::default(), on_the_table()[0]);
-    let pod = Pod { world, choice, lost: 0, phases: steady(world.hits, secs(1), secs(6)) };
+    let (world, choice) = (World::default(), designs_in_brief()[0]);
+    let pod = Pod { world, choice, machines_down: 0, phases: steady(world.hit_rate, secs(1), secs(6)) };
     let t = pooled(&pod, Totals::INITIAL_RUNS);
-    let peak_load = Load { edge_hits: world.hits, ..load };
-    let as_measured = Store { operations_per_read: t.per_read(), busy_at_most: Percent::of(t.busy()), ..store };
+    let peak_load = Load { edge_hits: world.hit_rate, ..load };
+    let as_measured = Store {
+        operations_per_read: t.operations_per_read(),
+        busy_at_most: Percent::of(t.utilisation()),
+        ..store
+    };
     let disks = f64::from(choice.machines * DISKS);
     // A 4 TB disk gives 80 IOPS at acceptable latency, or 20 per TB (Muralidhar et al., 2014, section 3).
     let published = Store {

@@ -2,7 +2,7 @@
 
 use crate::misconceptions;
 use crate::settings::SETTINGS;
-use crate::sizing::{self, Choice, World, on_the_table};
+use crate::sizing::{self, Choice, World, designs_in_brief};
 use crate::system::{Pod, Totals, steady};
 use crate::trial::READS_P99;
 use design_kit::experiment::ScenarioSpec;
@@ -31,14 +31,14 @@ fn scenario(
     description: &'static str,
     world: World,
     hits: fn(&World) -> Percent,
-    lost: u32,
+    machines_down: u32,
 ) -> Scenario {
     let hits = hits(&world);
     // Simulate about the same number of reads in every scenario, over at least four seconds.
     let seconds = libm::ceil(20_000.0 / world.reads(hits)).clamp(4.0, 40.0) as u64;
     // The learner's choice replaces this one before the run.
-    let choice = on_the_table()[0];
-    let system = Pod { world, choice, lost, phases: steady(hits, ms(500), secs(seconds)) };
+    let choice = designs_in_brief()[0];
+    let system = Pod { world, choice, machines_down, phases: steady(hits, ms(500), secs(seconds)) };
     let spec = ScenarioSpec { key, description, knobs: "", system };
     let scenario = design_kit::trial::Scenario { spec, misconceptions: misconceptions::CHOOSE, select };
     ChoiceScenario { scenario, settings: SETTINGS }
@@ -54,7 +54,7 @@ pub fn photos_at_the_daily_peak() -> Scenario {
     photos(
         "photos ordinary",
         "in the photo site's daily-peak scenario",
-        |w| w.hits,
+        |w| w.hit_rate,
         0,
     )
 }
@@ -64,7 +64,7 @@ pub fn photos_in_the_bad_hour() -> Scenario {
     photos(
         "photos bad",
         "in the photo site's bad-hour scenario",
-        World::bad_hits,
+        World::bad_hour_hit_rate,
         1,
     )
 }
@@ -74,7 +74,7 @@ pub fn photos_after_losing_two_machines() -> Scenario {
     photos(
         "photos dead",
         "in the photo site's scenario with two machines lost",
-        |w| w.hits,
+        |w| w.hit_rate,
         2,
     )
 }
@@ -87,7 +87,7 @@ pub fn archive_in_the_bad_hour() -> Scenario {
         "archive",
         description,
         sizing::archive(),
-        World::bad_hits,
+        World::bad_hour_hit_rate,
         1,
     )
 }
@@ -99,7 +99,7 @@ pub fn album_in_the_bad_hour() -> Scenario {
         "album",
         "in the album's bad-hour scenario",
         sizing::album(),
-        World::bad_hits,
+        World::bad_hour_hit_rate,
         1,
     )
 }
@@ -110,7 +110,7 @@ pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasur
     photos(
         "photos two down",
         "in the photo site's bad hour with two machines down",
-        World::bad_hits,
+        World::bad_hour_hit_rate,
         2,
     )
     .run(answer)

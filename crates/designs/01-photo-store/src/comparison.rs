@@ -1,7 +1,7 @@
 //! Presents two pods that serve the same reads, for the lab and for replays.
 
 use crate::sizing::{DISKS, Needs};
-use crate::system::{Pod, PodRun, SLOW, Totals};
+use crate::system::{Pod, PodRun, SLOW_LATENCY, Totals};
 use design_kit::comparison::{ReportedPhase, SideNames, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;
@@ -101,7 +101,7 @@ impl Pair {
     pub(crate) fn recovery_time(&self, phase: usize) -> [f64; 2] {
         self.sides.each_ref().map(|s| {
             let end = s.pod.phases[phase].until.as_secs();
-            let slow = |slice: &Slice| slice.quantile_ms(0.5).is_some_and(|ms| ms > SLOW.as_ms());
+            let slow = |slice: &Slice| slice.quantile_ms(0.5).is_some_and(|ms| ms > SLOW_LATENCY.as_ms());
             let last = s.run.slices().iter().rposition(slow);
             last.map_or(0.0, |i| ((i + 1) as f64 * SLICE.as_secs() - end).max(0.0))
         })
@@ -112,7 +112,7 @@ impl Pair {
         let machines = self
             .sides
             .each_ref()
-            .map(|s| s.pod.choice.machines.saturating_sub(s.pod.lost));
+            .map(|s| s.pod.choice.machines.saturating_sub(s.pod.machines_down));
         machines.map(|machines| f64::from(machines * DISKS))
     }
 
@@ -151,7 +151,7 @@ impl Pair {
         let mut facts = Vec::new();
         for (i, (side, t)) in self.sides.iter().zip(totals).enumerate() {
             let column = Column { index: i, key: side.names.key, name: side.names.label };
-            let (pod, ms) = (&side.pod, |q| t.times.quantile(q).as_ms());
+            let (pod, ms) = (&side.pod, |q| t.latencies.quantile(q).as_ms());
             let index_gb = (pod.world.index(&pod.choice).as_gb() * 10.0).round() / 10.0;
             facts.extend([
                 column.fact(
@@ -164,11 +164,11 @@ impl Pair {
                 ),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("busy", "Disk utilisation", t.busy() * 100.0, "%", 0),
+                    Fact::new("busy", "Disk utilisation", t.utilisation() * 100.0, "%", 0),
                 ),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("per_read", "Disk operations per read", t.per_read(), "", 2),
+                    Fact::new("per_read", "Disk operations per read", t.operations_per_read(), "", 2),
                 ),
                 column.fact(
                     Axis::Failure,
@@ -189,7 +189,7 @@ impl Pair {
 
     fn summary(&self, totals: &[Totals; 2]) -> String {
         let when = &self.reported.when;
-        if totals.iter().any(|t| t.times.is_empty()) {
+        if totals.iter().any(|t| t.latencies.is_empty()) {
             return format!("{when}, there are no completed reads to compare yet.");
         }
         let [first, second] = [0, 1].map(|i| self.describe(i, &totals[i]));
@@ -209,8 +209,8 @@ impl Pair {
             "{} {success}averaged {} disk operations per read at {} disk utilisation, with a median latency of {} \
                  and a p99 of {}{qualifier}",
             self.sides[i].names.subject,
-            number(t.per_read(), 2, ""),
-            number(t.busy() * 100.0, 0, "%"),
+            number(t.operations_per_read(), 2, ""),
+            number(t.utilisation() * 100.0, 0, "%"),
             latency(t, 0.5),
             latency(t, 0.99),
         )
@@ -226,8 +226,8 @@ impl Pair {
             head: both("", self.sides.each_ref().map(|s| s.names.legend.into())),
             rows: vec![
                 row("reads", &|t| number(t.reads as f64, 0, "")),
-                row("disk operations per read", &|t| number(t.per_read(), 2, "")),
-                row("disk utilisation", &|t| number(t.busy() * 100.0, 0, "%")),
+                row("disk operations per read", &|t| number(t.operations_per_read(), 2, "")),
+                row("disk utilisation", &|t| number(t.utilisation() * 100.0, 0, "%")),
                 row("median latency of successful reads", &|t| latency(t, 0.5)),
                 row("p99 latency of successful reads", &|t| latency(t, 0.99)),
                 row("read success rate", &|t| number(t.readable() * 100.0, 1, "%")),
@@ -249,9 +249,9 @@ impl Pair {
 
 /// Formats the read latency at a quantile.
 fn latency(t: &Totals, quantile: f64) -> String {
-    if t.times.is_empty() {
+    if t.latencies.is_empty() {
         "no reads completed".into()
     } else {
-        number(t.times.quantile(quantile).as_ms(), 0, "ms")
+        number(t.latencies.quantile(quantile).as_ms(), 0, "ms")
     }
 }

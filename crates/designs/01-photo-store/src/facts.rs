@@ -2,14 +2,14 @@
 
 use crate::lab::LAB;
 use crate::search::cheapest;
-use crate::sizing::{self, Choice, DISKS, Layout, SOFTWARE, World, on_the_table};
+use crate::sizing::{self, Choice, DISKS, Layout, SOFTWARE_COST, World, designs_in_brief};
 use design_kit::lab::{Fact, worksheet_answers};
 use design_kit::units::gb;
 
 /// The facts that answer the worksheet's questions.
 pub fn answers() -> Vec<Fact> {
-    let (world, [files, _]) = (World::default(), on_the_table());
-    let machines = world.fewest(&files, 1).map_or(f64::NAN, f64::from);
+    let (world, [files, _]) = (World::default(), designs_in_brief());
+    let machines = world.min_machines(&files, 1).map_or(f64::NAN, f64::from);
     let mut all = worksheet_answers(&LAB);
     all.extend([
         Fact::new(
@@ -32,16 +32,16 @@ pub fn answers() -> Vec<Fact> {
 
 /// All of the design's facts.
 pub fn all() -> Vec<Fact> {
-    let (world, [_, needles]) = (World::default(), on_the_table());
+    let (world, [_, needles]) = (World::default(), designs_in_brief());
     let chosen = Choice { memory: gb(8), ..needles };
     let disks = world.disks(&chosen);
     let full = 100.0 * disks.space / f64::from(chosen.machines * DISKS);
-    let iops_per_terabyte = world.disk_operations() * f64::from(DISKS) / world.space.as_tb();
+    let iops_per_terabyte = world.disk_iops() * f64::from(DISKS) / world.space.as_tb();
 
     let price = |layout| cheapest(&world, layout).map_or(f64::NAN, |c| c.0.0);
     let [cheapest_files, cheapest_needles] = [Layout::Files, Layout::Needles].map(price);
     // The number of pods at which both cost the same.
-    let pods = SOFTWARE.0 / (cheapest_files - (cheapest_needles - SOFTWARE.0 / world.pods));
+    let pods = SOFTWARE_COST.0 / (cheapest_files - (cheapest_needles - SOFTWARE_COST.0 / world.pods));
 
     let archive = sizing::archive().disks(&Choice { machines: 16, copies: 2, memory: gb(4), ..chosen });
     let album = sizing::album();

@@ -1,6 +1,6 @@
 //! The debrief's static figures, simulated with the same seed as the facts.
 
-use crate::sizing::{World, on_the_table};
+use crate::sizing::{World, designs_in_brief};
 use crate::system::{Pod, PodRun, steady};
 use design_kit::lab::SEED;
 use figures::{About, Drawing, TimeSeries};
@@ -24,13 +24,13 @@ fn latency_by_utilisation() -> TimeSeries {
             .into_iter()
             .map(|utilisation| {
                 let mut world = World::default();
-                let choice = on_the_table()[1];
+                let choice = designs_in_brief()[1];
                 // Scale the request rate to reach this disk utilisation.
-                let hits = world.hits;
-                world.requests *= f64::from(utilisation) / 100.0 / world.asked(&choice, hits, 0);
-                let pod = Pod { world, choice, lost: 0, phases: steady(hits, secs(2), secs(20)) };
+                let hits = world.hit_rate;
+                world.requests *= f64::from(utilisation) / 100.0 / world.read_load(&choice, hits, 0);
+                let pod = Pod { world, choice, machines_down: 0, phases: steady(hits, secs(2), secs(20)) };
                 let t = PodRun::new(&pod, SEED).finish().totals_of(1);
-                let [p50, p99] = [0.5, 0.99].map(|q| t.times.quantile(q).as_ms());
+                let [p50, p99] = [0.5, 0.99].map(|q| t.latencies.quantile(q).as_ms());
                 (f64::from(utilisation), p50, p99)
             })
             .collect()

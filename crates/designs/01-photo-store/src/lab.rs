@@ -62,12 +62,12 @@ pub(crate) fn pod(values: &KnobValues, layout: Layout) -> Pod {
         images: values.get(&knobs::IMAGES) * 1e6,
         image: kb(values.get(&knobs::IMAGE_SIZE)),
         requests: values.get(&knobs::REQUEST_RATE),
-        hits: percent(values.get(&knobs::HIT_RATE)),
-        fall: percent(values.get(&knobs::HIT_RATE_DROP)),
+        hit_rate: percent(values.get(&knobs::HIT_RATE)),
+        hit_rate_drop: percent(values.get(&knobs::HIT_RATE_DROP)),
         pods: values.get(&knobs::PODS),
         memory_price: Dollars(values.get(&knobs::MEMORY_PRICE)),
         space: Bytes(values.get(&knobs::SPACE) * 1e12),
-        operation: (Time::from_ms_f64(mean * 0.3), Time::from_ms_f64(mean * 1.7)),
+        operation_time: (Time::from_ms_f64(mean * 0.3), Time::from_ms_f64(mean * 1.7)),
         skew: values.get(&knobs::READ_SKEW),
         file_lookups: values.get(&knobs::FILE_LOOKUPS) as u32,
     };
@@ -77,15 +77,15 @@ pub(crate) fn pod(values: &KnobValues, layout: Layout) -> Pod {
         copies: values.get(&knobs::REPLICAS) as u32,
         memory: gb(values.get(&knobs::MEMORY)),
     };
-    let phase = |until, hits| Phase { until, hits };
+    let phase = |until, hit_rate| Phase { until, hit_rate };
     Pod {
         choice,
-        lost: values.get(&knobs::MACHINES_DOWN) as u32,
+        machines_down: values.get(&knobs::MACHINES_DOWN) as u32,
         phases: vec![
-            phase(secs(1), world.hits),
-            phase(DROP_START, world.hits),
-            phase(DROP_END, world.bad_hits()),
-            phase(secs(60), world.hits),
+            phase(secs(1), world.hit_rate),
+            phase(DROP_START, world.hit_rate),
+            phase(DROP_END, world.bad_hour_hit_rate()),
+            phase(secs(60), world.hit_rate),
         ],
         world,
     }
@@ -137,7 +137,7 @@ fn view(pair: &Pair) -> View {
                 Fact::new(
                     "p99_before",
                     "p99 read latency before the drop",
-                    before[i].times.quantile(0.99).as_ms(),
+                    before[i].latencies.quantile(0.99).as_ms(),
                     "ms",
                     0,
                 ),
@@ -147,7 +147,7 @@ fn view(pair: &Pair) -> View {
                 Fact::new(
                     "busy_before",
                     "Disk utilisation before the drop",
-                    before[i].busy() * 100.0,
+                    before[i].utilisation() * 100.0,
                     "%",
                     0,
                 ),

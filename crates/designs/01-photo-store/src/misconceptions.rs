@@ -1,6 +1,6 @@
 //! The misconceptions that a failed choose step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::sizing::{Choice, DISKS, Layout, Needs, PLANNED_BUSY, SOFTWARE, World, on_the_table};
+use crate::sizing::{Choice, DISKS, Layout, MAX_UTILISATION, Needs, SOFTWARE_COST, World, designs_in_brief};
 use crate::system::Pod;
 use crate::trial::{Evidence, PHOTOS_LEFT, PRICE, READABLE, READS_P99, is_bad_hour, pod, price};
 use design_kit::format::fraction;
@@ -24,7 +24,7 @@ fn is_sized_like_the_photo_site(e: &Evidence) -> bool {
     let per_terabyte =
         |world: &World, choice: &Choice| f64::from(choice.machines) / (world.images * world.image).as_tb();
     let Pod { world, choice, .. } = pod(e);
-    per_terabyte(world, choice) >= 0.8 * per_terabyte(&World::default(), &on_the_table()[1])
+    per_terabyte(world, choice) >= 0.8 * per_terabyte(&World::default(), &designs_in_brief()[1])
 }
 
 /// The size of each machine's index.
@@ -36,25 +36,29 @@ fn index(e: &Evidence) -> Bytes {
 /// The factor by which the drop in the hit rate multiplies the store's reads.
 fn read_growth(e: &Evidence) -> String {
     let world = &pod(e).world;
-    figures::number(world.reads(world.bad_hits()) / world.reads(world.hits), 1, "")
+    figures::number(
+        world.reads(world.bad_hour_hit_rate()) / world.reads(world.hit_rate),
+        1,
+        "",
+    )
 }
 
 /// The load as a fraction of disk capacity at a hit rate, with `lost` machines down. It uses the measured operations
 /// per read.
 fn load(e: &Evidence, hits: Percent, lost: u32) -> f64 {
     let Pod { world, choice, .. } = pod(e);
-    world.asked(choice, hits, lost) * e.per_read() / world.per_read(choice)
+    world.read_load(choice, hits, lost) * e.operations_per_read() / world.operations_per_read(choice)
 }
 
 /// The load on the surviving machines at the usual hit rate, and at the lower one.
 fn load_on_survivors(e: &Evidence) -> [f64; 2] {
     let world = &pod(e).world;
-    [world.hits, world.bad_hits()].map(|hits| load(e, hits, pod(e).lost))
+    [world.hit_rate, world.bad_hour_hit_rate()].map(|hits| load(e, hits, pod(e).machines_down))
 }
 
 /// The load at the lower hit rate if every machine were up.
 fn load_with_all_up(e: &Evidence) -> f64 {
-    load(e, pod(e).world.bad_hits(), 0)
+    load(e, pod(e).world.bad_hour_hit_rate(), 0)
 }
 
 /// Whether the latency SLO was missed while a machine was down.
@@ -63,7 +67,7 @@ fn is_slow_in_the_bad_hour(e: &Evidence, unmet: &Objective) -> bool {
 }
 
 /// The highest disk utilisation that still meets the latency SLO.
-const SUSTAINABLE: f64 = PLANNED_BUSY + 0.03;
+const SUSTAINABLE: f64 = MAX_UTILISATION + 0.03;
 /// The utilisation above which the disks fall behind.
 const SATURATED: f64 = 0.97;
 
@@ -74,14 +78,14 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             is_slow_in_the_bad_hour(e, unmet)
                 && pod(e).choice.machines == machines_for_space(e)
                 // More memory alone would not have helped.
-                && load_on_survivors(e)[0] / e.per_read() > 0.8
+                && load_on_survivors(e)[0] / e.operations_per_read() > 0.8
         },
         assumes: "machines with enough space for the photos can also serve all the reads",
         instead: |e| {
             format!(
                 "the pod had just enough machines to store the photos. Disk utilisation was {}, and the reads needed {} \
                  of the disks' capacity",
-                fraction(e.busy()),
+                fraction(e.utilisation()),
                 fraction(load_on_survivors(e)[1])
             )
         },
@@ -96,7 +100,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
                 && without_drop <= SUSTAINABLE
                 && load_with_all_up(e) > 0.8
                 // More memory alone would not have helped.
-                && with_drop / e.per_read() >= SATURATED
+                && with_drop / e.operations_per_read() >= SATURATED
         },
         assumes: "a pod that can store the photos and handle the daily peak can also handle a ten-point drop in the \
                   hit rate",
@@ -119,7 +123,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             let [without_drop, with_drop] = load_on_survivors(e);
             is_slow_in_the_bad_hour(e, unmet)
                 && without_drop.max(load_with_all_up(e)) <= SUSTAINABLE
-                && with_drop / e.per_read() > PLANNED_BUSY + 0.05
+                && with_drop / e.operations_per_read() > MAX_UTILISATION + 0.05
         },
         assumes: "only one thing goes wrong at a time",
         instead: |e| {
@@ -128,7 +132,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
                  With both at once, it was {}",
                 fraction(load_with_all_up(e)),
                 fraction(load_on_survivors(e)[0]),
-                fraction(e.busy())
+                fraction(e.utilisation())
             )
         },
         ask: "how does the bad hour differ from the daily peak, and have you allowed for every difference?",
@@ -141,7 +145,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "each photo was stored on only one machine, so every photo on a failed machine was unreadable \
                  (machines down: {} of {})",
-                pod(e).lost.min(pod(e).choice.machines),
+                pod(e).machines_down.min(pod(e).choice.machines),
                 pod(e).choice.machines
             )
         },
@@ -164,7 +168,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
                  memory cannot reduce that below 1",
                 index(e),
                 pod(e).choice.memory,
-                e.per_read()
+                e.operations_per_read()
             )
         },
         ask: "once the whole index fits in memory, what is the rest of the memory for?",
@@ -176,7 +180,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "custom software accounted for {} of the {} total, for a service with {} {}",
-                SOFTWARE / pod(e).world.pods,
+                SOFTWARE_COST / pod(e).world.pods,
                 price(e),
                 pod(e).choice.machines,
                 if pod(e).choice.machines == 1 {
@@ -192,7 +196,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         key: "a_third_copy_is_free",
         signature: |e, unmet| {
             *unmet == PRICE
-                && pod(e).choice.copies > pod(e).lost + 1
+                && pod(e).choice.copies > pod(e).machines_down + 1
                 && needs(e).space > 2.0 * needs(e).operations
                 // If the replicas leave much of the space empty, they aren't the reason for the machine count.
                 && needs(e).space >= 0.8 * f64::from(pod(e).choice.machines) * f64::from(DISKS)
@@ -213,18 +217,18 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         key: "every_terabyte_is_as_hot",
         signature: |e, unmet| {
             *unmet == PRICE
-                && pod(e).choice.copies <= pod(e).lost + 1
+                && pod(e).choice.copies <= pod(e).machines_down + 1
                 && needs(e).space > 2.0 * needs(e).operations
                 && is_sized_like_the_photo_site(e)
-                && e.busy() < PLANNED_BUSY / 2.0
+                && e.utilisation() < MAX_UTILISATION / 2.0
         },
         assumes: "a terabyte of old photos is read as often as a terabyte of new photos",
         instead: |e| {
             format!(
                 "disk utilisation was {}, against a planned maximum of {}, and the photos would have fitted on {} \
                  machines",
-                fraction(e.busy()),
-                fraction(PLANNED_BUSY),
+                fraction(e.utilisation()),
+                fraction(MAX_UTILISATION),
                 machines_for_space(e)
             )
         },

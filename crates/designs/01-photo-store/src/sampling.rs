@@ -1,7 +1,7 @@
 //! Samples the pod's queues and its two resources, second by second, for the essay's system figure.
 
 use crate::lab;
-use crate::sizing::{DISKS, Layout, PROMISE};
+use crate::sizing::{DISKS, Layout, P99_SLO};
 use crate::system::{Pod, PodRun};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
@@ -23,10 +23,10 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     if pod.phases.iter().all(|phase| phase.until.as_secs() <= until) {
         return Err(format!("the run ends too soon to sample second {until}"));
     }
-    if pod.lost != 1 || pod.choice.machines as usize > PLACES {
+    if pod.machines_down != 1 || pod.choice.machines as usize > PLACES {
         return Err(format!("the picture shows up to {PLACES} machines, with one down"));
     }
-    if pod.world.per_read(&pod.choice) > 1.0 {
+    if pod.world.operations_per_read(&pod.choice) > 1.0 {
         return Err("the picture shows one disk operation per read; raise memory".into());
     }
     let times = (0..=until as u64).map(secs);
@@ -52,7 +52,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         // The SLO is for the p99 latency.
         samples.flag("misses_slo", slow > 0.01);
         samples.event("start", true);
-        samples.event("dropped", hits.0 < pod.world.hits.0);
+        samples.event("dropped", hits.0 < pod.world.hit_rate.0);
     }
     Ok(samples)
 }
@@ -61,24 +61,27 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
 fn hit_rate_at(pod: &Pod, at: Time) -> Percent {
     let ended_before = pod.phases.partition_point(|phase| phase.until < at);
     let ended_by = pod.phases.partition_point(|phase| phase.until <= at);
-    Percent(pod.phases[ended_before].hits.0.min(pod.phases[ended_by].hits.0))
+    Percent(pod.phases[ended_before].hit_rate.0.min(pod.phases[ended_by].hit_rate.0))
 }
 
 fn working_disks(pod: &Pod) -> f64 {
-    f64::from((pod.choice.machines - pod.lost) * DISKS)
+    f64::from((pod.choice.machines - pod.machines_down) * DISKS)
 }
 
 /// How many reads a disk serves, on average, in the time that the SLO allows.
 fn reads_within_slo(pod: &Pod) -> u64 {
-    (PROMISE.as_secs() * pod.world.disk_operations()).round() as u64
+    (P99_SLO.as_secs() * pod.world.disk_iops()).round() as u64
 }
 
 fn add_traffic(samples: &mut Samples, pod: &Pod, hits: Percent) {
     samples.whole("requests", pod.world.requests);
     samples.percent("hit_rate", hits.fraction());
-    samples.flag("has_dropped", hits.0 < pod.world.hits.0);
+    samples.flag("has_dropped", hits.0 < pod.world.hit_rate.0);
     samples.whole("reads", pod.world.reads(hits));
-    samples.flag("is_overloaded", pod.world.asked(&pod.choice, hits, pod.lost) > 1.0);
+    samples.flag(
+        "is_overloaded",
+        pod.world.read_load(&pod.choice, hits, pod.machines_down) > 1.0,
+    );
     // A slow read still succeeds.
     samples.percent("failing", 0.0);
 }
@@ -87,11 +90,11 @@ fn add_resources(samples: &mut Samples, pod: &Pod) {
     let (machines, terabytes_each) = (f64::from(pod.choice.machines), pod.world.space.0 / 1e12);
     let full_machines = pod.world.disks(&pod.choice).space / f64::from(DISKS);
     samples.whole("machines", machines);
-    samples.whole("down", pod.lost.into());
+    samples.whole("down", pod.machines_down.into());
     samples.whole("space", machines * terabytes_each);
     samples.whole("used", full_machines * terabytes_each);
     samples.whole("disks", working_disks(pod));
-    samples.whole("capacity", working_disks(pod) * pod.world.disk_operations());
+    samples.whole("capacity", working_disks(pod) * pod.world.disk_iops());
 }
 
 fn add_queues(samples: &mut Samples, pod: &Pod, queues: &[u64]) {
@@ -110,7 +113,7 @@ fn add_queues(samples: &mut Samples, pod: &Pod, queues: &[u64]) {
     samples.counts("late", late);
     let longest = queues.iter().copied().max().unwrap_or_default();
     samples.whole("longest", longest as f64);
-    samples.whole("longest_wait", 1e3 * longest as f64 / pod.world.disk_operations());
+    samples.whole("longest_wait", 1e3 * longest as f64 / pod.world.disk_iops());
     samples.flag("is_too_long", longest > reads_within_slo(pod));
 }
 
@@ -122,6 +125,6 @@ fn slow_shares(run: &PodRun) -> impl Iterator<Item = f64> {
 
 fn slow_share(slices: &[Slice]) -> f64 {
     let times = slices.iter().flat_map(|slice| &slice.times_us);
-    let slow = times.clone().filter(|time| us(u64::from(**time)) > PROMISE).count();
+    let slow = times.clone().filter(|time| us(u64::from(**time)) > P99_SLO).count();
     ratio(slow as u64, times.count() as u64)
 }

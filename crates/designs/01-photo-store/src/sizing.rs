@@ -39,13 +39,13 @@ impl Layout {
 }
 
 /// The brief's cost of writing and maintaining custom software, for a whole site.
-pub const SOFTWARE: Dollars = Dollars(300_000.0);
+pub const SOFTWARE_COST: Dollars = Dollars(300_000.0);
 /// Disks per machine.
 pub const DISKS: u32 = 12;
 /// The maximum disk utilisation to plan for.
-pub const PLANNED_BUSY: f64 = 0.7;
+pub const MAX_UTILISATION: f64 = 0.7;
 /// The photo site's p99 latency SLO in the bad hour.
-pub const PROMISE: Time = ms(130);
+pub const P99_SLO: Time = ms(130);
 
 /// The configuration of one pod.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -70,9 +70,9 @@ pub struct World {
     /// Requests per second at the edge cache, at the daily peak.
     pub requests: f64,
     /// The hit rate of the edge cache.
-    pub hits: Percent,
+    pub hit_rate: Percent,
     /// The drop in the hit rate during the bad hour, in percentage points.
-    pub fall: Percent,
+    pub hit_rate_drop: Percent,
     /// The number of pods that share the cost of the custom software.
     pub pods: f64,
     /// Price of a gigabyte of memory.
@@ -80,7 +80,7 @@ pub struct World {
     /// Usable space of a machine.
     pub space: Bytes,
     /// The bounds of a disk operation's duration, which is uniformly distributed.
-    pub operation: (Time, Time),
+    pub operation_time: (Time, Time),
     /// The read skew, which is 0 for uniform reads. The most popular fraction `f` of photos gets `f^(1 − skew)` of the
     /// reads.
     pub skew: f64,
@@ -95,12 +95,12 @@ impl Default for World {
             images: 450e6,
             image: kb(80),
             requests: 21_000.0,
-            hits: percent(90),
-            fall: percent(10),
+            hit_rate: percent(90),
+            hit_rate_drop: percent(10),
             pods: 50.0,
             memory_price: dollars(40),
             space: tb(36),
-            operation: (ms(3), ms(17)),
+            operation_time: (ms(3), ms(17)),
             skew: 0.0,
             file_lookups: 2,
         }
@@ -136,13 +136,13 @@ impl World {
     }
 
     /// Hit rate in the bad hour.
-    pub fn bad_hits(&self) -> Percent {
-        Percent((self.hits - self.fall).0.max(0.0))
+    pub fn bad_hour_hit_rate(&self) -> Percent {
+        Percent((self.hit_rate - self.hit_rate_drop).0.max(0.0))
     }
 
     /// The IOPS of one disk at 100% utilisation.
-    pub fn disk_operations(&self) -> f64 {
-        2_000.0 / (self.operation.0 + self.operation.1).as_ms()
+    pub fn disk_iops(&self) -> f64 {
+        2_000.0 / (self.operation_time.0 + self.operation_time.1).as_ms()
     }
 
     /// The size of the metadata on each machine.
@@ -166,17 +166,17 @@ impl World {
     }
 
     /// The mean number of disk operations per read.
-    pub fn per_read(&self, c: &Choice) -> f64 {
+    pub fn operations_per_read(&self, c: &Choice) -> f64 {
         1.0 + f64::from(self.lookups(c.layout)) * (1.0 - self.in_memory(c))
     }
 
     /// The read load as a fraction of disk capacity, with `lost` machines down. Above 1, the disks are overloaded.
-    pub fn asked(&self, c: &Choice, hits: Percent, lost: u32) -> f64 {
+    pub fn read_load(&self, c: &Choice, hits: Percent, lost: u32) -> f64 {
         let disks = c.machines.saturating_sub(lost).saturating_mul(DISKS);
         if disks == 0 {
             return f64::INFINITY;
         }
-        self.reads(hits) * self.per_read(c) / (f64::from(disks) * self.disk_operations())
+        self.reads(hits) * self.operations_per_read(c) / (f64::from(disks) * self.disk_iops())
     }
 
     /// The price of a choice, including its share of the software.
@@ -184,45 +184,45 @@ impl World {
         let machine = c.layout.machine() + self.memory_price * c.memory.as_gb();
         let software = match c.layout {
             Layout::Files => dollars(0),
-            Layout::Needles => SOFTWARE / self.pods,
+            Layout::Needles => SOFTWARE_COST / self.pods,
         };
         machine * f64::from(c.machines) + software
     }
 
     /// The fraction of the requested replicas that can be stored.
-    pub fn room(&self, c: &Choice) -> f64 {
-        self.stored(c) * f64::from(c.machines.min(c.copies)) / f64::from(c.copies.max(1))
+    pub fn replica_share_stored(&self, c: &Choice) -> f64 {
+        self.stored_share(c) * f64::from(c.machines.min(c.copies)) / f64::from(c.copies.max(1))
     }
 
     /// The fraction of photos that fit, with at most one replica of each per machine.
-    pub fn stored(&self, c: &Choice) -> f64 {
+    pub fn stored_share(&self, c: &Choice) -> f64 {
         let wanted = self.images * f64::from(c.copies.min(c.machines).max(1)) * self.image;
         (f64::from(c.machines) * self.space / wanted).min(1.0)
     }
 
     /// The fraction of photos that still have a replica after `dead` machines are lost permanently. Replicas are placed
     /// uniformly at random.
-    pub fn left(&self, c: &Choice, dead: u32) -> f64 {
+    pub fn surviving_share(&self, c: &Choice, dead: u32) -> f64 {
         let (copies, dead) = (c.copies.min(c.machines), dead.min(c.machines));
         let all_dead = (0..copies).fold(1.0, |p, i| {
             p * f64::from(dead.saturating_sub(i)) / f64::from(c.machines.saturating_sub(i).max(1))
         });
-        self.room(c) * (1.0 - all_dead)
+        self.replica_share_stored(c) * (1.0 - all_dead)
     }
 
     /// The disks that each resource requires in the bad hour, within the planned utilisation.
     pub fn disks(&self, c: &Choice) -> Needs {
         let (copies, per_machine) = (f64::from(c.copies), f64::from(DISKS));
-        let (reads, operations) = (self.reads(self.bad_hits()), self.disk_operations());
+        let (reads, operations) = (self.reads(self.bad_hour_hit_rate()), self.disk_iops());
         let (space, memory) = (self.space.0 / per_machine, c.memory.0 / per_machine);
         let disk = |need: Result<f64, String>| need.unwrap_or(f64::INFINITY);
         Needs {
             space: disk(storage::disks_for_space(self.images, self.image.0, copies, space)),
             operations: disk(storage::disks_for_operations(
                 reads,
-                self.per_read(c),
+                self.operations_per_read(c),
                 operations,
-                PLANNED_BUSY,
+                MAX_UTILISATION,
             )),
             memory: disk(storage::disks_for_memory(
                 self.images,
@@ -234,7 +234,7 @@ impl World {
     }
 
     /// For each memory size, the choice with the fewest machines and its price. The cheapest comes first.
-    pub fn offers(&self, layout: Layout, copies: u32, lost: u32) -> Vec<(Dollars, Choice)> {
+    pub fn candidates(&self, layout: Layout, copies: u32, lost: u32) -> Vec<(Dollars, Choice)> {
         const MEMORIES: [f64; 14] = [
             1.0, 2.0, 4.0, 8.0, 16.0, 24.0, 32.0, 48.0, 64.0, 96.0, 128.0, 160.0, 192.0, 256.0,
         ];
@@ -242,7 +242,7 @@ impl World {
             .into_iter()
             .filter_map(|memory| {
                 let choice = Choice { layout, machines: 0, copies, memory: gb(memory) };
-                let choice = Choice { machines: self.fewest(&choice, lost)?, ..choice };
+                let choice = Choice { machines: self.min_machines(&choice, lost)?, ..choice };
                 Some((self.price(&choice), choice))
             })
             .collect();
@@ -252,22 +252,23 @@ impl World {
 
     /// The fewest machines that can store every replica and stay within the planned utilisation in the bad hour, with
     /// `lost` machines down.
-    pub fn fewest(&self, c: &Choice, lost: u32) -> Option<u32> {
+    pub fn min_machines(&self, c: &Choice, lost: u32) -> Option<u32> {
         (c.copies.max(1)..=2_000).find(|machines| {
             let c = Choice { machines: *machines, ..*c };
-            self.room(&c) >= 1.0 && self.asked(&c, self.bad_hits(), lost) <= PLANNED_BUSY + 1e-9
+            self.replica_share_stored(&c) >= 1.0
+                && self.read_load(&c, self.bad_hour_hit_rate(), lost) <= MAX_UTILISATION + 1e-9
         })
     }
 }
 
 /// The brief's two designs, which have the same machine count and memory.
-pub fn on_the_table() -> [Choice; 2] {
+pub fn designs_in_brief() -> [Choice; 2] {
     [Layout::Files, Layout::Needles].map(|layout| Choice { layout, machines: 6, copies: 3, memory: gb(48) })
 }
 
 /// A pod of the archive, whose photos are over a year old, rarely read and seldom cached.
 pub fn archive() -> World {
-    World { images: 3.5e9, requests: 500.0, hits: percent(40), ..World::default() }
+    World { images: 3.5e9, requests: 500.0, hit_rate: percent(40), ..World::default() }
 }
 
 /// The club's album, which is a single pod.

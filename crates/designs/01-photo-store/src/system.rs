@@ -6,7 +6,7 @@
 
 mod measure;
 
-pub use measure::{SLOW, Totals};
+pub use measure::{SLOW_LATENCY, Totals};
 
 use crate::sizing::{Choice, DISKS, World};
 use design_kit::Simulation;
@@ -29,13 +29,13 @@ pub struct Phase {
     /// When it ends. It starts when the previous phase ends.
     pub until: Time,
     /// The hit rate of the edge cache.
-    pub hits: Percent,
+    pub hit_rate: Percent,
 }
 
 /// A warm-up phase followed by a measured phase, at the same hit rate.
-pub fn steady(hits: Percent, warm_up: Time, measured: Time) -> Vec<Phase> {
+pub fn steady(hit_rate: Percent, warm_up: Time, measured: Time) -> Vec<Phase> {
     [warm_up, warm_up + measured]
-        .map(|until| Phase { until, hits })
+        .map(|until| Phase { until, hit_rate })
         .to_vec()
 }
 
@@ -47,7 +47,7 @@ pub struct Pod {
     /// The configuration.
     pub choice: Choice,
     /// The number of machines that are down for the whole run.
-    pub lost: u32,
+    pub machines_down: u32,
     /// The phases, in order.
     pub phases: Vec<Phase>,
 }
@@ -82,10 +82,10 @@ impl Machines {
     fn new(pod: &Pod, seed: u64) -> Machines {
         let disks = (pod.choice.machines * DISKS) as usize;
         let disk = Pool::new(Capacity { slots: 1, queue: QUEUE_CAPACITY, discipline: Discipline::Fifo });
-        let rate = |phase: &Phase| Rate { per_s: pod.world.reads(phase.hits), until: phase.until };
+        let rate = |phase: &Phase| Rate { per_s: pod.world.reads(phase.hit_rate), until: phase.until };
         let arrivals = Arrivals::Varying(pod.phases.iter().map(rate).collect());
         Machines {
-            stored: pod.world.stored(&pod.choice),
+            stored: pod.world.stored_share(&pod.choice),
             in_memory: pod.world.in_memory(&pod.choice),
             lookups: pod.world.lookups(pod.choice.layout),
             arrivals,
@@ -110,12 +110,15 @@ impl Machines {
         // Replicas are placed uniformly at random, and a read uses one on a machine that is up.
         let all = self.pod.choice.machines;
         let copies = self.pod.choice.copies.min(all);
-        let mut lost_among = self.pod.lost.min(all);
+        let mut lost_among = self.pod.machines_down.min(all);
         let mut machine = None;
         for replica in 0..copies {
             let pick = cx.rng().below(0, u64::from(all - replica)) as u32;
             if pick >= lost_among {
-                machine = Some(cx.rng().below(u64::from(self.pod.lost.min(all)), u64::from(all)) as u32);
+                machine = Some(
+                    cx.rng()
+                        .below(u64::from(self.pod.machines_down.min(all)), u64::from(all)) as u32,
+                );
                 break;
             }
             lost_among -= 1;
@@ -141,7 +144,7 @@ impl Machines {
             Arrival::Start(read) => self.start_operation(read, disk as usize, cx),
             Arrival::Queued => {}
             Arrival::Rejected(read) => {
-                self.totals[read.phase].given_up += 1;
+                self.totals[read.phase].rejected += 1;
                 return;
             }
         }
@@ -149,11 +152,11 @@ impl Machines {
     }
 
     fn start_operation(&mut self, read: Read, disk: usize, cx: &mut Cx<()>) {
-        let (min, max) = self.pod.world.operation;
+        let (min, max) = self.pod.world.operation_time;
         let width = max.max(min) - min;
         let time = min + width.scale(cx.rng().unit());
         self.phases
-            .split(cx.now(), time, |phase, time| self.totals[phase].work += time);
+            .split(cx.now(), time, |phase, time| self.totals[phase].busy_time += time);
         // A disk serves one operation at a time, so its index is enough for a tag.
         self.disks[disk].serve(read);
         cx.set_timer(time, disk as u64);
@@ -174,7 +177,7 @@ impl Machines {
 
     fn complete(&mut self, read: Read, now: Time) {
         let time = now - read.arrived;
-        self.totals[read.phase].times.record(time);
+        self.totals[read.phase].latencies.record(time);
         if let Some(slices) = &mut self.slices {
             slice_at(slices, SLICE, read.arrived).record(time);
         }
@@ -252,14 +255,17 @@ impl PodRun {
     /// The measurements of one phase. This is cheaper than [`PodRun::totals`], which copies every phase's histogram.
     pub fn totals_of(&self, phase: usize) -> Totals {
         let node = self.sim.node(0);
-        let live = u64::from(node.pod.choice.machines.saturating_sub(node.pod.lost)) * u64::from(DISKS);
-        Totals { room: node.phases.length(phase, self.now()) * live, ..node.totals[phase].clone() }
+        let live = u64::from(node.pod.choice.machines.saturating_sub(node.pod.machines_down)) * u64::from(DISKS);
+        Totals { available_time: node.phases.length(phase, self.now()) * live, ..node.totals[phase].clone() }
     }
 
     /// The reads that are queued or in service at each disk of the machines that are up.
     pub(crate) fn reads_at_live_disks(&self) -> impl Iterator<Item = usize> {
         let node = self.sim.node(0);
-        node.in_flight.iter().copied().skip((node.pod.lost * DISKS) as usize)
+        node.in_flight
+            .iter()
+            .copied()
+            .skip((node.pod.machines_down * DISKS) as usize)
     }
 
     /// The time slices, which are empty without [`PodRun::with_slices`].

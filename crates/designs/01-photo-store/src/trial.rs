@@ -6,7 +6,7 @@ use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::knobs::{HIT_RATE, IMAGES, MACHINES_DOWN, PODS, REQUEST_RATE};
 use crate::lab::settings_for;
-use crate::sizing::{Choice, on_the_table};
+use crate::sizing::{Choice, designs_in_brief};
 use crate::system::{Pod, PodRun, Totals};
 use design_kit::comparison::{ReportedPhase, SideNames};
 use design_kit::divergence::Series;
@@ -37,7 +37,7 @@ pub(crate) fn price(e: &Evidence) -> Dollars {
 
 /// Whether any machine is down.
 pub(crate) fn is_bad_hour(e: &Evidence) -> bool {
-    pod(e).lost > 0
+    pod(e).machines_down > 0
 }
 
 /// The p99 read latency, which is unbounded if more than 1% of reads fail.
@@ -45,7 +45,7 @@ fn reads_p99(e: &Evidence) -> Time {
     if e.readable() < 0.99 {
         NEVER
     } else {
-        e.times.quantile(0.99)
+        e.latencies.quantile(0.99)
     }
 }
 
@@ -103,8 +103,8 @@ impl Experiment for Totals {
             ),
         };
         let yours = simulated(&scenario.system);
-        let mut baseline = Choice { machines: yours.choice.machines, ..on_the_table()[0] };
-        while baseline.copies > 1 && yours.world.room(&baseline) < 1.0 {
+        let mut baseline = Choice { machines: yours.choice.machines, ..designs_in_brief()[0] };
+        while baseline.copies > 1 && yours.world.replica_share_stored(&baseline) < 1.0 {
             baseline.copies -= 1;
         }
         let sides = [(BASELINE, Pod { choice: baseline, ..yours.clone() }), (YOURS, yours)];
@@ -112,12 +112,12 @@ impl Experiment for Totals {
     }
 
     fn lab_settings(e: &Evidence) -> Lab {
-        let Pod { world, choice, lost, .. } = pod(e);
+        let Pod { world, choice, machines_down, .. } = pod(e);
         settings_for(choice)
-            .set(&MACHINES_DOWN, f64::from(*lost))
+            .set(&MACHINES_DOWN, f64::from(*machines_down))
             .set(&IMAGES, world.images / 1e6)
             .set(&REQUEST_RATE, world.requests)
-            .set(&HIT_RATE, world.hits.0)
+            .set(&HIT_RATE, world.hit_rate.0)
             .set(&PODS, world.pods)
             .into_replay_lab(
                 "The lab shows both layouts with your machines and memory, and drops the hit rate for 20 s.",
@@ -218,7 +218,7 @@ pub(crate) static PHOTOS_LEFT: Metric<Totals, Percent> = Metric {
         success_share: true,
         ask: "how many machines store each photo, and is there enough space for all the replicas?",
     },
-    measure: |e| Percent::of(pod(e).world.left(&pod(e).choice, pod(e).lost)),
+    measure: |e| Percent::of(pod(e).world.surviving_share(&pod(e).choice, pod(e).machines_down)),
     to_number: |value| value.0,
     unit: "%",
     format: |value, _| percentage(value),

@@ -37,7 +37,7 @@ const MAX_DURATION: Time = secs(4);
 
 /// The SLO of both designs: at least this percentage of the queries that arrive during the slowdown get a complete
 /// response.
-pub const PROMISE: Percent = Percent(60.0);
+pub const COMPLETENESS_SLO: Percent = Percent(60.0);
 
 /// The measurements of both designs in the attack's last phase. The design with no limit comes first.
 #[derive(Clone)]
@@ -97,7 +97,7 @@ impl AttackOutcome for AttackResult {
         }
         let observed = format!(
             "during your attack, the design with no limit returned {} complete responses, and the design with a \
-             budget returned {} (SLO: at least {PROMISE})",
+             budget returned {} (SLO: at least {COMPLETENESS_SLO})",
             Percent::of(without.complete_share()),
             Percent::of(with.complete_share())
         );
@@ -120,20 +120,20 @@ impl AttackOutcome for AttackResult {
                 "baseline",
                 "complete responses with no slowdown",
                 baseline,
-                at_least(PROMISE.0),
+                at_least(COMPLETENESS_SLO.0),
             ),
             // Exactly 60% meets the SLO.
             complete(
                 "target",
                 "complete responses with no limit",
                 without,
-                at_most(PROMISE.0.next_down()),
+                at_most(COMPLETENESS_SLO.0.next_down()),
             ),
             complete(
                 "control",
                 "complete responses with the budget",
                 with,
-                at_least(PROMISE.0),
+                at_least(COMPLETENESS_SLO.0),
             ),
         ]
     }
@@ -248,11 +248,11 @@ const WITH_LIMIT: Names = Names {
 };
 
 fn meets_slo(t: &Totals) -> bool {
-    Percent::of(t.complete_share()) >= PROMISE
+    Percent::of(t.complete_share()) >= COMPLETENESS_SLO
 }
 
 fn points_above_slo(t: &Totals) -> f64 {
-    Percent::of(t.complete_share()).0 - PROMISE.0
+    Percent::of(t.complete_share()).0 - COMPLETENESS_SLO.0
 }
 
 /// A result within this many percentage points of the SLO is a near miss.
@@ -346,7 +346,7 @@ fn demand(attack: &Attack) -> f64 {
     let cell = cell(attack);
     let leaf = cell.leaf_times();
     let hedged = leaf.survival(HEDGE_DELAY.scale(1.0 / attack.factor));
-    cell.rate * (1.0 + hedged) * leaf.mean().as_secs() * attack.factor / (2.0 * cell.slots as f64)
+    cell.rate * (1.0 + hedged) * leaf.mean().as_secs() * attack.factor / (2.0 * cell.workers as f64)
 }
 
 /// Whether the slowdown overloads the leaves, but is shorter than it could be.
@@ -357,7 +357,7 @@ fn ended_too_soon(attack: &Attack) -> bool {
 /// Explains why the design with no limit met the SLO.
 fn why_it_survived(result: &AttackResult) -> String {
     let [without, with] = &result.attacked;
-    let (busy, demand) = (Percent::of(without.busy()), demand(&result.attack));
+    let (busy, demand) = (Percent::of(without.utilisation()), demand(&result.attack));
     let needed = format!(
         "unlimited hedging needs at least {} of the capacity of a shard with two slow replicas",
         fraction(demand)

@@ -150,7 +150,7 @@ pub fn still_late(f: StillLate, compose: ShareOfQueries) -> Formula {
     let late = |x: Time| Percent::of(leaf.survival(x - trips));
     let (first, second) = (late(ms(50)), late(ms(32)));
     let hedging: fn() -> Box<dyn Policy> = || Box::new(HedgeAfter { after: ms(18), budget: percent(100) });
-    let measured = Percent::of(pooled(RUNS, &Cell::default(), hedging)[1].users.share_above(ms(50)));
+    let measured = Percent::of(pooled(RUNS, &Cell::default(), hedging)[1].latencies.share_above(ms(50)));
     // Sampling noise alone moves the simulated value by about 10%.
     let tolerance = 0.3 * measured.0;
     let ask = "what should the result be if one of the two percentages is 0%, or 100%?";
@@ -189,10 +189,10 @@ pub fn busy_slots(f: BusySlots) -> Formula {
         Case { description: description.into(), actual, expected, tolerance: 0.002 * expected, mistakes }
     };
     let t = pooled(RUNS, &Cell::default(), || Box::new(NeverHedge)).swap_remove(1);
-    let slots = Cell::default().slots as f64;
+    let workers = Cell::default().workers as f64;
     let leaf = Cell::default().leaf_times();
     let mean = leaf.mean();
-    let measured = t.busy() * slots;
+    let measured = t.utilisation() * workers;
     let ask = "if a shard has two replicas and every request is hedged, how many requests does each replica process \
                per query?";
     Formula::new(FOLDER, " workers", ask)
@@ -236,8 +236,9 @@ pub fn busy_slots(f: BusySlots) -> Formula {
         .conclude(move || {
             let in_storm = |extra| f(200.0, mean * 5, 2, percent(extra));
             format!(
-                "By your formula, the brief's 5× storm needs {:.1} of a machine's {slots} workers without hedging, and \
-                 {:.1} if every request is hedged. The cell can carry the storm, but not the proposed policy as well.",
+                "By your formula, the brief's 5× storm needs {:.1} of a machine's {workers} workers without hedging, \
+                 and {:.1} if every request is hedged. The cell can carry the storm, but not the proposed policy as \
+                 well.",
                 in_storm(0),
                 in_storm(100)
             )

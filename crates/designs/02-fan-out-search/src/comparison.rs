@@ -151,10 +151,10 @@ impl Pair {
     }
 
     fn facts(&self, totals: &[Totals; 2]) -> Vec<Fact> {
-        let slots = self.cell.slots as f64;
+        let workers = self.cell.workers as f64;
         let mut facts = Vec::new();
         for (side, (Names { key, label, .. }, t)) in self.named(totals).into_iter().enumerate() {
-            let ms = |q| t.users.quantile(q).as_ms();
+            let ms = |q| t.latencies.quantile(q).as_ms();
             let column = Column { index: side, key, name: label };
             facts.extend([
                 column.fact(Axis::Performance, Fact::new("p50", "Median latency", ms(0.5), "ms", 0)),
@@ -166,7 +166,7 @@ impl Pair {
                 ),
                 column.fact(
                     Axis::Cost,
-                    Fact::new("busy", "Busy workers per machine", t.busy() * slots, "", 2),
+                    Fact::new("busy", "Busy workers per machine", t.utilisation() * workers, "", 2),
                 ),
             ]);
         }
@@ -201,8 +201,8 @@ impl Pair {
             self.summary(totals),
         );
         let [(one, first), (other, second)] = self.named(totals);
-        Distribution::new(about, series(one.legend, &first.users))
-            .and(series(other.legend, &second.users))
+        Distribution::new(about, series(one.legend, &first.latencies))
+            .and(series(other.legend, &second.latencies))
             .axis(figures::Axis::Log)
             .range(10.0, self.cell.deadline.as_ms().max(200.0) * 1.3)
             .deadline("deadline", self.cell.deadline.as_ms())
@@ -267,7 +267,7 @@ impl Pair {
     fn table(&self, totals: &[Totals; 2]) -> Table {
         let both = |name: &str, [a, b]: [String; 2]| vec![name.to_owned(), a, b];
         let row = |name: &str, f: &dyn Fn(&Totals) -> String| both(name, totals.each_ref().map(f));
-        let slots = self.cell.slots as f64;
+        let workers = self.cell.workers as f64;
         Table {
             caption: self.reported.caption.clone(),
             head: both("", self.sides.each_ref().map(|s| s.names.column.into())),
@@ -280,8 +280,12 @@ impl Pair {
                 row("hedged requests per 100 original requests", &|t| {
                     number(t.extra() * 100.0, 1, "")
                 }),
-                row("busy workers per machine", &|t| number(t.busy() * slots, 2, "")),
-                row("requests rejected by full queues", &|t| number(t.refused as f64, 0, "")),
+                row("busy workers per machine", &|t| {
+                    number(t.utilisation() * workers, 2, "")
+                }),
+                row("requests rejected by full queues", &|t| {
+                    number(t.rejected as f64, 0, "")
+                }),
             ],
         }
     }
@@ -289,7 +293,7 @@ impl Pair {
 
 /// Formats a latency quantile.
 fn latency(t: &Totals, share: f64) -> String {
-    number(t.users.quantile(share).as_ms(), 0, "ms")
+    number(t.latencies.quantile(share).as_ms(), 0, "ms")
 }
 
 /// Formats the percentage of complete responses.
@@ -298,11 +302,11 @@ fn complete(t: &Totals) -> String {
 }
 
 /// A policy's latencies as a series of a distribution figure.
-fn series(name: &str, users: &Latencies) -> Series {
+fn series(name: &str, latencies: &Latencies) -> Series {
     // Twenty bins per decade are enough to show two modes, and few enough to read.
     let edge = |i: usize| libm::pow(10.0, 1.0 + i as f64 / 20.0);
     let mut bins = vec![0u64; 60];
-    for (time, count) in users.buckets() {
+    for (time, count) in latencies.buckets() {
         // Bins include their upper edge, so that a response at the deadline is drawn before the deadline.
         let i = libm::ceil((libm::log10(time.as_ms().max(10.0)) - 1.0) * 20.0 - 1e-6) as usize;
         bins[i.saturating_sub(1).min(59)] += count;
@@ -311,9 +315,13 @@ fn series(name: &str, users: &Latencies) -> Series {
     let buckets: Vec<Bucket> = filled
         .map(|(i, c)| Bucket { from: edge(i), to: edge(i + 1), count: *c as f64 })
         .collect();
-    let marks = [50.0, 90.0, 99.0].map(|p| (p, users.quantile(p / 100.0).as_ms()));
-    let series = Series::new(name, users.cdf(200).into_iter().map(|(t, share)| (t.as_ms(), share))).buckets(buckets);
-    if users.is_empty() {
+    let marks = [50.0, 90.0, 99.0].map(|p| (p, latencies.quantile(p / 100.0).as_ms()));
+    let series = Series::new(
+        name,
+        latencies.cdf(200).into_iter().map(|(t, share)| (t.as_ms(), share)),
+    )
+    .buckets(buckets);
+    if latencies.is_empty() {
         series
     } else {
         series.percentiles(marks)

@@ -84,21 +84,21 @@ pub(crate) fn cell(values: &KnobValues, phases: &[u64]) -> Cell {
     let storm = || Storm { factor, share: 1.0, from: phases[1], lasting: phases[2] - phases[1] };
     Cell {
         leaves: values.get(&knobs::LEAVES) as u32,
-        slots: values.get(&knobs::WORKERS) as usize,
+        workers: values.get(&knobs::WORKERS) as usize,
         queue: values.get(&knobs::QUEUE_LIMIT) as usize,
         rate: values.get(&knobs::QUERY_RATE),
-        work: LEAF_QUANTILES
+        processing_time: LEAF_QUANTILES
             .iter()
             .map(|&(p, t)| (p, if t > p98 { p98 + (t - p98) * tail } else { t }))
             .collect(),
         network: Time::from_ms_f64(values.get(&knobs::NETWORK_LATENCY)),
         deadline: Time::from_ms_f64(values.get(&knobs::DEADLINE)),
-        shared: values.get(&knobs::CORRELATED_LATENCY) / 100.0,
-        withdraw: values.get(&knobs::CANCEL_QUEUED_REQUESTS),
+        correlated_share: values.get(&knobs::CORRELATED_LATENCY) / 100.0,
+        cancels_queued: values.get(&knobs::CANCEL_QUEUED_REQUESTS),
         storm: (factor > 1.0).then(storm),
         slow_machine: (values.get(&knobs::SLOW_MACHINE_FACTOR) > 1.0)
             .then_some(values.get(&knobs::SLOW_MACHINE_FACTOR)),
-        machine_off: values.get(&knobs::MACHINE_DOWN),
+        machine_down: values.get(&knobs::MACHINE_DOWN),
         phases,
         ..Cell::default()
     }

@@ -6,7 +6,7 @@
 use crate::system::Cell;
 use crate::trial::{
     COMPLETE_RESPONSES, EXTRA_REQUESTS, Evidence, P99_LATENCY, PAGE_TIMEOUT, budget_used_up, cell, format_budget,
-    format_time, hedge_budget, judged,
+    format_time, hedge_budget, measured,
 };
 use design_kit::format::fraction;
 use design_kit::trial::Misconception;
@@ -16,19 +16,19 @@ use sim::{Time, ms};
 
 /// The fraction of hedged requests that were sent before any leaf could have responded.
 fn hedged_immediately(e: &Evidence) -> f64 {
-    ratio(judged(e).hedges_at_once, judged(e).hedges)
+    ratio(measured(e).immediate_hedges, measured(e).hedges)
 }
 
 /// The fraction of hedged requests that were sent while at least half of the query's leaves were outstanding.
 fn hedged_with_most_outstanding(e: &Evidence) -> f64 {
-    ratio(judged(e).hedges_in_crowd, judged(e).hedges)
+    ratio(measured(e).mass_hedges, measured(e).hedges)
 }
 
 /// Whether early hedging used up the answer's budget in steady state.
 fn spent_early(e: &Evidence) -> bool {
     let is_steady_state = ["ordinary", "web search"].contains(&e.scenario.key);
     // A leaf's p95 is 18 ms. A budget below 2% is too small for any delay near that.
-    is_steady_state && budget_used_up(e) && judged(e).extra() >= 0.02 && median_hedge_delay(e) < ms(16)
+    is_steady_state && budget_used_up(e) && measured(e).extra() >= 0.02 && median_hedge_delay(e) < ms(16)
 }
 
 /// Describes how the budget was spent.
@@ -41,7 +41,7 @@ fn describe_spending(e: &Evidence) -> String {
     format!(
         "the root hedged {} of requests against your budget of {limit}%, and at least half of the hedged requests \
          were sent {waited}",
-        fraction(judged(e).extra())
+        fraction(measured(e).extra())
     )
 }
 
@@ -66,7 +66,7 @@ fn is_reused(e: &Evidence) -> bool {
 
 /// The median hedge delay.
 fn median_hedge_delay(e: &Evidence) -> Time {
-    judged(e).hedge_waits.quantile(0.5)
+    measured(e).hedge_delays.quantile(0.5)
 }
 
 /// Misconceptions about the policy, in step `operate`.
@@ -92,7 +92,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     },
     Misconception {
         key: "hedge_at_once",
-        signature: |e, unmet| *unmet == EXTRA_REQUESTS && judged(e).extra() >= 0.5 && hedged_immediately(e) >= 0.5,
+        signature: |e, unmet| *unmet == EXTRA_REQUESTS && measured(e).extra() >= 0.5 && hedged_immediately(e) >= 0.5,
         assumes: "hedged requests are free",
         instead: |e| {
             format!(
@@ -160,7 +160,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "lifetime_budget",
         signature: |e, unmet| {
-            let (before, t) = (e.before(), judged(e));
+            let (before, t) = (e.before(), measured(e));
             let overall = ratio(before.hedges + t.hedges, before.requests + t.requests);
             e.scenario.key == "storm"
                 && *unmet == EXTRA_REQUESTS
@@ -175,7 +175,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 "extra requests rose from {} before the storm to {} during it. The budget saved up beforehand was \
                  spent when the leaves were busiest",
                 fraction(e.before().extra()),
-                fraction(judged(e).extra())
+                fraction(measured(e).extra())
             )
         },
         ask: "over what time window must a budget apply to protect a machine that is overloaded right now?",
@@ -195,7 +195,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "your policy sent {} extra requests, and {} of them were sent while fewer than half of the query's \
                  leaves were outstanding",
-                fraction(judged(e).extra()),
+                fraction(measured(e).extra()),
                 fraction(1.0 - hedged_with_most_outstanding(e))
             )
         },
@@ -209,7 +209,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 && *unmet == EXTRA_REQUESTS
                 && e.probes.budget_percent.is_none()
                 && !e.probes.keeps_own_count
-                && judged(e).extra() >= 0.5
+                && measured(e).extra() >= 0.5
                 && e.before().extra() <= 0.10
                 && hedged_with_most_outstanding(e) >= 0.5
         },
@@ -225,7 +225,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "latched_brake",
         signature: |e, unmet| {
-            e.scenario.key == "after" && *unmet != EXTRA_REQUESTS && judged(e).hedges == 0 && e.phases[1].hedges > 0
+            e.scenario.key == "after" && *unmet != EXTRA_REQUESTS && measured(e).hedges == 0 && e.phases[1].hedges > 0
         },
         assumes: "hedging is no longer needed after a storm",
         instead: |e| {
@@ -246,14 +246,14 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             *unmet == COMPLETE_RESPONSES
             && deadline_is_short(e)
             // In a storm, waiting longer may not help.
-            && judged(e).complete_share() < if cell(e).storm.is_some() { 0.5 } else { 0.85 }
-            && judged(e).users.quantile(judged(e).complete_share() + 0.01) >= cell(e).deadline * 99 / 100
+            && measured(e).complete_share() < if cell(e).storm.is_some() { 0.5 } else { 0.85 }
+            && measured(e).latencies.quantile(measured(e).complete_share() + 0.01) >= cell(e).deadline * 99 / 100
         },
         assumes: "enough responses are complete by the deadline",
         instead: |e| {
             format!(
                 "{} of responses had shards missing, with a deadline of {}",
-                fraction(1.0 - judged(e).complete_share()),
+                fraction(1.0 - measured(e).complete_share()),
                 format_time(cell(e).deadline)
             )
         },
@@ -262,7 +262,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "copies_fail_apart",
         signature: |e, unmet| {
-            cell(e).shared >= 0.5
+            cell(e).correlated_share >= 0.5
                 && *unmet == EXTRA_REQUESTS
                 // Duplicating every request, or reusing one configuration everywhere, is a different mistake.
                 && hedged_immediately(e) < 0.5
@@ -273,8 +273,8 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "you sent {} extra requests to the same disks, and {} of requests take the same time on either \
                  replica",
-                Percent::of(judged(e).extra()),
-                Percent::of(cell(e).shared)
+                Percent::of(measured(e).extra()),
+                Percent::of(cell(e).correlated_share)
             )
         },
         ask: "when one replica is slow, what does it have in common with the other?",
@@ -287,9 +287,9 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "with the settings you chose for web search, {} of the responses {} were complete, with {} extra \
                  requests",
-                Percent::of(judged(e).complete_share()),
+                Percent::of(measured(e).complete_share()),
                 e.scenario.description,
-                Percent::of(judged(e).extra())
+                Percent::of(measured(e).extra())
             )
         },
         ask: "how does this service differ from web search in its SLO and its spare capacity?",
@@ -297,7 +297,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "late_is_soon_enough",
         signature: |e, unmet| {
-            *unmet == COMPLETE_RESPONSES && judged(e).extra() > 0.01 && time_left(e) > ms(0) && time_left(e) <= ms(10)
+            *unmet == COMPLETE_RESPONSES && measured(e).extra() > 0.01 && time_left(e) > ms(0) && time_left(e) <= ms(10)
         },
         assumes: "a hedged request helps no matter when it is sent",
         instead: |e| {

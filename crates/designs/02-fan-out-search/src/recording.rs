@@ -97,7 +97,7 @@ fn queues(cell: &Cell, policy: Box<dyn Policy>, until: f64) -> Result<Grid, Stri
     if cell.phases.iter().all(|end| end.as_secs() < until) {
         return Err(format!("the run ends before {until} s; end the figure sooner"));
     }
-    if cell.machine_off || cell.queue == 0 {
+    if cell.machine_down || cell.queue == 0 {
         return Err("a machine that is down or cannot queue would look healthy; change machine_off or queue".into());
     }
     let look = |leaf: &Leaf| match leaf.queued {

@@ -57,31 +57,31 @@ pub struct Cell {
     /// The number of leaves that each query calls.
     pub leaves: u32,
     /// Workers per leaf machine.
-    pub slots: usize,
+    pub workers: usize,
     /// The queue limit per leaf machine. Further requests are rejected.
     pub queue: usize,
     /// Queries per second, with Poisson arrivals.
     pub rate: f64,
     /// A leaf's processing time, as pairs of a quantile and a time in ms.
-    pub work: Vec<(f64, f64)>,
+    pub processing_time: Vec<(f64, f64)>,
     /// One-way latency between root and leaf.
     pub network: Time,
     /// How long the root waits before it returns a partial response.
     pub deadline: Time,
     /// The fraction of requests that take the same time on either replica.
-    pub shared: f64,
+    pub correlated_share: f64,
     /// Whether a queued request is cancelled once it is no longer needed.
-    pub withdraw: bool,
+    pub cancels_queued: bool,
     /// A slowdown of many leaves.
     pub storm: Option<Storm>,
     /// Consecutive slowdowns, each worse than the one before. Each covers one of the last phases.
     pub ramp: Vec<Storm>,
-    /// The index of the leaf machine that `slow_machine` and `machine_off` apply to.
+    /// The index of the leaf machine that `slow_machine` and `machine_down` apply to.
     pub faulty_machine: u32,
     /// One machine that is this many times slower throughout.
     pub slow_machine: Option<f64>,
     /// Whether one machine silently drops every request.
-    pub machine_off: bool,
+    pub machine_down: bool,
     /// The end of each measurement phase, in order. No query arrives after the last.
     pub phases: Vec<Time>,
 }
@@ -90,31 +90,35 @@ impl Default for Cell {
     fn default() -> Self {
         Cell {
             leaves: 100,
-            slots: 8,
+            workers: 8,
             queue: 64,
             rate: 200.0,
-            work: LEAF_QUANTILES.to_vec(),
+            processing_time: LEAF_QUANTILES.to_vec(),
             network: us(250),
             deadline: ms(1_000),
-            shared: 0.0,
-            withdraw: true,
+            correlated_share: 0.0,
+            cancels_queued: true,
             storm: None,
             ramp: Vec::new(),
             faulty_machine: 0,
             slow_machine: None,
-            machine_off: false,
+            machine_down: false,
             phases: vec![ms(500), ms(10_500)],
         }
     }
 }
 
 impl Cell {
-    /// The distribution of [`Cell::work`], interpolated linearly between its quantiles.
+    /// The distribution of [`Cell::processing_time`], interpolated linearly between its quantiles.
     ///
     /// # Panics
-    /// If [`Cell::work`] is not a valid table of quantiles.
+    /// If [`Cell::processing_time`] is not a valid table of quantiles.
     pub fn leaf_times(&self) -> Quantiles {
-        let table: Vec<(f64, Time)> = self.work.iter().map(|(p, t)| (*p, Time::from_ms_f64(*t))).collect();
+        let table: Vec<(f64, Time)> = self
+            .processing_time
+            .iter()
+            .map(|(p, t)| (*p, Time::from_ms_f64(*t)))
+            .collect();
         Quantiles::new(&table).expect("the leaf's quantiles are a table of quantiles")
     }
 }
@@ -123,13 +127,13 @@ impl Cell {
 #[derive(Clone, Copy, Debug)]
 pub enum Msg {
     /// A request.
-    Ask(Job),
+    Request(Job),
     /// The response to a request.
-    Answer(Key),
+    Response(Key),
     /// Cancels a request if it is still queued.
-    Withdraw(Key),
+    Cancel(Key),
     /// The leaf's queue is full.
-    Refused(Key),
+    Rejected(Key),
 }
 
 /// Identifies one leaf request to one replica.
@@ -176,7 +180,7 @@ impl CellRun {
     /// Sets up a run.
     ///
     /// # Panics
-    /// If [`Cell::work`] is not a valid table of quantiles.
+    /// If [`Cell::processing_time`] is not a valid table of quantiles.
     pub fn new(cell: &Cell, policy: Box<dyn Policy>, seed: u64) -> CellRun {
         let mut sim = Sim::new(seed, Dist::Constant(cell.network));
         sim.add(Root::new(cell, policy, seed).into());
@@ -206,10 +210,13 @@ impl CellRun {
         let phases = Phases(self.cell.phases.clone());
         let mut totals = self.sim.only::<Root>().totals.clone();
         totals.truncate(phases.0.len());
-        let slots = 2 * u64::from(self.cell.leaves) * self.cell.slots as u64;
+        let workers = 2 * u64::from(self.cell.leaves) * self.cell.workers as u64;
         for (i, total) in totals.iter_mut().enumerate() {
-            total.room = phases.length(i, self.now()) * slots;
-            total.work = self.sim.each::<Leaf>().fold(total.work, |sum, leaf| sum + leaf.work[i]);
+            total.available_time = phases.length(i, self.now()) * workers;
+            total.busy_time = self
+                .sim
+                .each::<Leaf>()
+                .fold(total.busy_time, |sum, leaf| sum + leaf.busy_time[i]);
         }
         totals
     }
@@ -240,6 +247,6 @@ fn faults(cell: &Cell) -> Schedule {
     let always =
         |what| Fault { who: FaultTarget::One(1 + cell.faulty_machine), what, from: Time::ZERO, lasting: Time::MAX };
     list.extend(cell.slow_machine.map(|factor| always(FaultKind::Slow { factor })));
-    list.extend(cell.machine_off.then(|| always(FaultKind::Down)));
+    list.extend(cell.machine_down.then(|| always(FaultKind::Down)));
     Schedule(list)
 }

@@ -64,7 +64,7 @@ impl Setup {
 
 /// The index of the phase that objectives are checked on: the step of the ramp with the most extra requests, or
 /// otherwise the last phase.
-pub(crate) fn judged_phase(cell: &Cell, phases: &[Totals]) -> usize {
+pub(crate) fn measured_phase(cell: &Cell, phases: &[Totals]) -> usize {
     let last = phases.len() - 1;
     (phases.len() - cell.ramp.len()..phases.len())
         .max_by(|&a, &b| phases[a].extra().total_cmp(&phases[b].extra()))
@@ -72,8 +72,8 @@ pub(crate) fn judged_phase(cell: &Cell, phases: &[Totals]) -> usize {
 }
 
 /// The results that objectives are checked on.
-pub(crate) fn judged(e: &Evidence) -> &Totals {
-    &e.phases[judged_phase(cell(e), &e.phases)]
+pub(crate) fn measured(e: &Evidence) -> &Totals {
+    &e.phases[measured_phase(cell(e), &e.phases)]
 }
 
 /// How long a page waits for suggestions. It ignores later responses.
@@ -108,7 +108,7 @@ impl Measured {
 
     /// Formats a quantile of query latency.
     pub fn format_latency(&self, quantile: f64) -> String {
-        format_time(self.last_phase().users.quantile(quantile))
+        format_time(self.last_phase().latencies.quantile(quantile))
     }
 }
 
@@ -124,7 +124,7 @@ pub(crate) fn hedge_budget(e: &Evidence) -> Option<f64> {
         None => e
             .probes
             .budget_percent
-            .filter(|limit| 100.0 * judged(e).extra() <= 1.1 * limit + 0.1),
+            .filter(|limit| 100.0 * measured(e).extra() <= 1.1 * limit + 0.1),
         Some(Chosen { settings: Settings { hedge: Hedge::After { budget, .. }, .. }, .. }) => Some(budget.0),
         Some(_) => None,
     };
@@ -133,7 +133,7 @@ pub(crate) fn hedge_budget(e: &Evidence) -> Option<f64> {
 
 /// Whether that budget was used up, or nearly.
 pub(crate) fn budget_used_up(e: &Evidence) -> bool {
-    hedge_budget(e).is_some_and(|limit| 100.0 * judged(e).extra() >= 0.85 * limit)
+    hedge_budget(e).is_some_and(|limit| 100.0 * measured(e).extra() >= 0.85 * limit)
 }
 
 /// Runs a cell with each of `runs` seeds and pools the results of each phase.
@@ -199,7 +199,7 @@ impl Experiment for Measured {
         let phase = if cell.ramp.is_empty() {
             cell.phases.len() - 1
         } else {
-            judged_phase(&cell, &Self::run(&scenario.system, answer, seed).phases)
+            measured_phase(&cell, &Self::run(&scenario.system, answer, seed).phases)
         };
         let reported = Reported {
             phase,
@@ -294,7 +294,7 @@ pub(crate) static EXTRA_REQUESTS: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "which of the hedged requests made a query faster, and which were wasted?",
     },
-    measure: |e| Percent::of(judged(e).extra()),
+    measure: |e| Percent::of(measured(e).extra()),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
@@ -309,7 +309,7 @@ pub(crate) static P99_LATENCY: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "what are the slowest 1% of queries waiting for, and what could shorten that wait?",
     },
-    measure: |e| judged(e).users.quantile(0.99),
+    measure: |e| measured(e).latencies.quantile(0.99),
     to_number: Time::as_ms,
     unit: "ms",
     format: |value, _| format_time(value),
@@ -323,7 +323,7 @@ pub(crate) static MEDIAN_LATENCY: Metric<Measured, Time> = Metric {
         ask: "what is a typical query waiting for, and what could shorten that wait?",
         ..P99_LATENCY.objective
     },
-    measure: |e| judged(e).users.quantile(0.5),
+    measure: |e| measured(e).latencies.quantile(0.5),
     phrase: "median latency",
     ..P99_LATENCY
 };
@@ -336,7 +336,7 @@ pub(crate) static COMPLETE_RESPONSES: Metric<Measured, Percent> = Metric {
         success_share: true,
         ask: "which results were still missing when the root had to respond, and how could they have arrived in time?",
     },
-    measure: |e| Percent::of(judged(e).complete_share()),
+    measure: |e| Percent::of(measured(e).complete_share()),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,

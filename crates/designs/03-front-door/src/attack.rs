@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::comparison::Pair;
-use crate::rules::{FewestOpen, Ties};
+use crate::rules::{LeastConnections, Ties};
 use crate::system::{Fault, System, SystemRun};
 use crate::trial::{format_percent, format_time, pooled};
 use design_kit::Comparison;
@@ -250,24 +250,27 @@ fn system_under(attack: &Attack) -> System {
         takes: attack.takes,
         ..Fault::FAST
     };
-    let (load, judged) = (attack.load.fraction(), (secs(5), secs(20)));
-    System { load, faults: vec![fault], judged, end: judged.1, ..System::default() }
+    let (load, measured_period) = (attack.load.fraction(), (secs(5), secs(20)));
+    System { load, faults: vec![fault], measured_period, end: measured_period.1, ..System::default() }
 }
 
 /// Both policies, with their names in figures.
-const POLICIES: [(&str, FewestOpen); 2] = [
+const POLICIES: [(&str, LeastConnections); 2] = [
     (
         "least connections",
-        FewestOpen { ties: Ties::Random, count_errors: false },
+        LeastConnections { ties: Ties::Random, count_errors: false },
     ),
-    ("error counting", FewestOpen { ties: Ties::Random, count_errors: true }),
+    (
+        "error counting",
+        LeastConnections { ties: Ties::Random, count_errors: true },
+    ),
 ];
 
 fn measure(attack: &Attack) -> [PolicyResult; 2] {
     let system = system_under(attack);
     POLICIES.map(|(_, policy)| {
         let totals = pooled(&system, RUNS, &mut || Box::new(policy));
-        PolicyResult { success_rate: Percent::of(totals.served()), p99: totals.users.quantile(0.99) }
+        PolicyResult { success_rate: Percent::of(totals.success_rate()), p99: totals.latencies.quantile(0.99) }
     })
 }
 

@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::policy::Policy;
-use crate::rules::{FewestOfSome, FewestOpen, Ties};
+use crate::rules::{LeastConnections, PowerOfChoices, Ties};
 use crate::system::{Fault, System};
 use crate::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
@@ -13,7 +13,7 @@ use sim::{Time, ms, secs};
 /// Share of a server that gets every request while it is idle: `(requests per second, its latency)`.
 pub type FirstInList = fn(f64, Time) -> Percent;
 /// Share of an always idle server when ties are broken at random: `(servers, requests in flight at the others)`.
-pub type TiesByLot = fn(u32, f64) -> Percent;
+pub type RandomTies = fn(u32, f64) -> Percent;
 /// Share of an always idle server when a few are sampled: `(servers, sample size, probability that another is busy)`.
 pub type SomeDrawn = fn(u32, u32, Percent) -> Percent;
 /// Share of one server when all in-flight counts are equal: `(servers, usual latency, its latency)`.
@@ -71,10 +71,10 @@ static FORGETS_OTHERS: Mistake = Mistake {
 };
 
 /// Simulates the brief's system with a fault on the first server, and returns that server's share of the requests.
-fn measured(load: f64, slots: usize, fault: Fault, policy: impl Policy + Copy + 'static) -> f64 {
-    let judged = (secs(6), secs(50));
+fn measured(load: f64, workers: usize, fault: Fault, policy: impl Policy + Copy + 'static) -> f64 {
+    let measured_period = (secs(6), secs(50));
     let faults = vec![Fault { from: Time::ZERO, ..fault }];
-    let system = System { load, slots, faults, judged, end: judged.1, ..System::default() };
+    let system = System { load, workers, faults, measured_period, end: measured_period.1, ..System::default() };
     let totals = pooled(&system, 2, &mut || Box::new(policy));
     100.0 * totals.share(0)
 }
@@ -94,7 +94,7 @@ pub fn first_in_list(f: FirstInList) -> Formula {
         }
     };
     // One worker per server at 60% load is 120 requests/s. An error takes 1 ms, plus a 1 ms round trip.
-    let simulated = measured(0.6, 1, Fault::FAST, FewestOpen::new(Ties::First));
+    let simulated = measured(0.6, 1, Fault::FAST, LeastConnections::new(Ties::First));
     let ask = "after responding, how long does the outlier wait for its next request, and how long is it then busy?";
     Formula::new(FOLDER, "%", ask)
         .cases([
@@ -123,7 +123,7 @@ fn random_tie_share(servers: u32, open: f64) -> f64 {
 
 /// Checks `ties_by_lot` against edge cases, its own equation and the simulator.
 #[track_caller]
-pub fn ties_by_lot(f: TiesByLot) -> Formula {
+pub fn ties_by_lot(f: RandomTies) -> Formula {
     let case = |description: &str, servers: u32, open: f64| {
         let idle = f64::from(servers) - 1.0 - open;
         let mistakes = vec![
@@ -139,7 +139,7 @@ pub fn ties_by_lot(f: TiesByLot) -> Formula {
         }
     };
     // One worker per server at 60% load is 120 requests/s. At 101 ms each, 12.1 are in flight.
-    let simulated = measured(0.6, 1, Fault::FAST, FewestOpen::new(Ties::Random));
+    let simulated = measured(0.6, 1, Fault::FAST, LeastConnections::new(Ties::Random));
     let ask = "if the outlier gets the share you calculated, how many other servers are idle, and does 1 ÷ (1 + \
                idle) give that share again?";
     Formula::new(FOLDER, "%", ask)
@@ -179,7 +179,7 @@ pub fn some_drawn(f: SomeDrawn) -> Formula {
             mistakes,
         }
     };
-    let simulated = measured(0.6, 8, Fault::FAST, FewestOfSome { drawn: 2 });
+    let simulated = measured(0.6, 8, Fault::FAST, PowerOfChoices { choices: 2 });
     let ask = "with a sample of two, how often does the outlier win when its rival is busy, how often when its rival \
                is idle, and how likely is each case?";
     Formula::new(FOLDER, "%", ask)
@@ -219,9 +219,9 @@ pub fn equally_open(f: EquallyOpen) -> Formula {
             mistakes,
         }
     };
-    let at = |load: f64, fault: Fault| measured(load, 8, fault, FewestOpen::new(Ties::Random));
+    let at = |load: f64, fault: Fault| measured(load, 8, fault, LeastConnections::new(Ties::Random));
     let fast_failing = at(0.9, Fault { takes: ms(49), ..Fault::FAST });
-    let silent = at(0.9, Fault { silent: true, ..Fault::FAST });
+    let silent = at(0.9, Fault { hangs: true, ..Fault::FAST });
     let ask = "if a server always has five requests in flight and each takes 100 ms, how many does it complete per \
                second?";
     Formula::new(FOLDER, "%", ask)

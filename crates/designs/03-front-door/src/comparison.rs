@@ -87,7 +87,7 @@ impl Pair {
         [0, 1].map(|i| {
             let (t, name) = (&totals[i], self.sides[i].name);
             let broken_share = number(100.0 * self.broken_share(t), 1, "%");
-            let failed = number(100.0 * t.failed(), 2, "%");
+            let failed = number(100.0 * t.error_rate(), 2, "%");
             let whose = match self.broken().len() {
                 0 => "server 1 gets",
                 1 => "the broken server gets",
@@ -105,7 +105,7 @@ impl Pair {
             // If they got no requests, report one in more than the total.
             let one_in = (1.0 / broken_share).min(t.requests as f64 + 1.0);
             let late = ratio(t.timed_out, t.requests.max(1));
-            let ms = |q| t.users.quantile(q).as_ms();
+            let ms = |q| t.latencies.quantile(q).as_ms();
             let column = Column::new(i, name);
             facts.extend([
                 column
@@ -128,11 +128,11 @@ impl Pair {
                     .short("Broken servers get one in"),
                 column.fact(
                     Axis::Failure,
-                    Fact::new("failed", "Error rate", 100.0 * t.failed(), "%", 2),
+                    Fact::new("failed", "Error rate", 100.0 * t.error_rate(), "%", 2),
                 ),
                 column.fact(
                     Axis::Failure,
-                    Fact::new("served", "Success rate", 100.0 * t.served(), "%", 2),
+                    Fact::new("served", "Success rate", 100.0 * t.success_rate(), "%", 2),
                 ),
                 column.fact(
                     Axis::Failure,
@@ -153,7 +153,7 @@ impl Pair {
                 column
                     .fact(
                         Axis::Cost,
-                        Fact::new("busy", "Busy workers across all servers", t.busy_slots(), "", 0),
+                        Fact::new("busy", "Busy workers across all servers", t.busy_workers(), "", 0),
                     )
                     .short("Busy workers"),
             ]);
@@ -186,10 +186,10 @@ impl Pair {
         );
         // Requests from the last second may still be in flight.
         let [a, b] = self.sides.each_ref().map(|side| side.run.now());
-        let seconds = (a.min(b).min(self.system.end) - self.system.time_out).as_secs() as u64;
+        let seconds = (a.min(b).min(self.system.end) - self.system.timeout).as_secs() as u64;
         let mut figure = TimeSeries::new(about, "success rate", "%");
         for (side, t) in self.sides.iter().zip(totals) {
-            let point = |i| (i as f64 + 0.5, 100.0 * t.served_between(secs(i), secs(i + 1)));
+            let point = |i| (i as f64 + 0.5, 100.0 * t.success_rate_between(secs(i), secs(i + 1)));
             figure = figure.line(side.name, (0..seconds).map(point));
         }
         let figure = figure.range(0.0, 115.0);
@@ -206,18 +206,18 @@ impl Pair {
         let row = |label: &str, f: &dyn Fn(&Totals) -> String| vec![label.to_owned(), f(&totals[0]), f(&totals[1])];
         let percent = |x: f64| number(100.0 * x, 2, "%");
         let count = |n: u64| number(n as f64, 0, "");
-        let p99 = |users: &Latencies| number(users.quantile(0.99).as_ms(), 0, "ms");
+        let p99 = |latencies: &Latencies| number(latencies.quantile(0.99).as_ms(), 0, "ms");
         let rows = vec![
             row("requests", &|t| count(t.requests)),
-            row("success rate", &|t| percent(t.served())),
+            row("success rate", &|t| percent(t.success_rate())),
             row("error responses", &|t| count(t.errors)),
             row("timeouts", &|t| count(t.timed_out)),
-            row("not sent to any server", &|t| count(t.turned_away)),
+            row("not sent to any server", &|t| count(t.rejected)),
             row("broken servers' share", &|t| percent(self.broken_share(t))),
-            row("p99 latency", &|t| p99(&t.users)),
-            row("mean busy workers", &|t| number(t.busy_slots(), 1, "")),
+            row("p99 latency", &|t| p99(&t.latencies)),
+            row("mean busy workers", &|t| number(t.busy_workers(), 1, "")),
         ];
-        let (from, to) = self.system.judged;
+        let (from, to) = self.system.measured_period;
         let [from, to] = [from, to.min(self.system.end)].map(Time::as_secs);
         let caption = format!("Requests sent between {from:.0} s and {to:.0} s");
         let [one, other] = self.sides.each_ref().map(|side| side.name.into());

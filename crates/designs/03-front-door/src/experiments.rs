@@ -1,6 +1,6 @@
 //! Simulations of published results, which the ledger recomputes.
 
-use crate::rules::FewestOfSome;
+use crate::rules::PowerOfChoices;
 use crate::system::{System, SystemRun};
 use design_kit::lab::SEED;
 use models::{Model, exactly, input, output};
@@ -11,21 +11,21 @@ pub static ALL: &[Model] = &[CHOICES, SUBSETS, HASHED];
 
 /// Mean latency, in mean service times, when each request joins the shortest of `choices` randomly sampled queues.
 fn mean_time(servers: u32, load: f64, choices: u32) -> f64 {
-    let judged = (secs(200), secs(600));
+    let measured_period = (secs(200), secs(600));
     let system = System {
         servers,
-        slots: 1,
-        work: ms(100),
+        workers: 1,
+        service_time: ms(100),
         load,
         network: Time::ZERO,
-        time_out: secs(10_000),
+        timeout: secs(10_000),
         refresh: secs(1_000),
-        judged,
-        end: judged.1,
+        measured_period,
+        end: measured_period.1,
         ..System::default()
     };
-    let run = SystemRun::new(&system, &mut || Box::new(FewestOfSome { drawn: choices }), SEED);
-    run.finish().totals().users.mean().as_ms() / 100.0
+    let run = SystemRun::new(&system, &mut || Box::new(PowerOfChoices { choices }), SEED);
+    run.finish().totals().latencies.mean().as_ms() / 100.0
 }
 
 /// Mitzenmacher, 2001: the mean time with one choice and with several, simulated.

@@ -12,7 +12,7 @@ const MINUTES: u64 = 12;
 pub(crate) fn random_p99() -> [Fact; 3] {
     let (mut all, mut least, mut most) = (Totals::default(), f64::INFINITY, 0.0_f64);
     let system = system_with("run_lasts=60 fault=none load=90");
-    let p99 = |minutes: &Totals| minutes.users.quantile(0.99).as_ms();
+    let p99 = |minutes: &Totals| minutes.latencies.quantile(0.99).as_ms();
     for seed in SEED..SEED + MINUTES {
         let minute = SystemRun::new(&system, &mut || Box::new(AtRandom), seed)
             .finish()

@@ -132,7 +132,7 @@ pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexam
     let is_faulty = |number| FAULTS.iter().any(|(faulty, _)| *faulty == number);
     for second in 0..DEADLINE {
         let check = &|number| number != HANGS || !(FAULTS_START..FAULTS_END).contains(&second);
-        let (inputs, fleet) = weight_inputs(&View { now: secs(second), open: &open, counts: &counts, check });
+        let (inputs, fleet) = weight_inputs(&View { now: secs(second), in_flight: &open, counts: &counts, check });
         let is_whole_round = !SAMPLED.contains(&second) || second.is_multiple_of(ROUND_PERIOD);
         let mut total = 0.0;
         for (weight, input) in given.iter_mut().zip(&inputs) {

@@ -4,7 +4,7 @@ use crate::comparison::Pair;
 use crate::knobs::{self, BuiltInPolicy, FaultType, KNOBS, NEVER};
 use crate::overview::{ANSWERS, OVERVIEW};
 use crate::policy::Policy;
-use crate::rules::{AtRandom, FewestOfSome, FewestOpen, InTurn, LeaveOutSome, Ties};
+use crate::rules::{AtRandom, CappedEjection, LeastConnections, PowerOfChoices, RoundRobin, Ties};
 use crate::system::{Fault, System, SystemRun};
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
@@ -19,8 +19,8 @@ pub(crate) fn system(values: &KnobValues) -> System {
         FaultType::FailsFast => {
             Some(Fault { fails, takes: Time::from_ms_f64(values.get(&knobs::ERROR_LATENCY)), ..usual })
         }
-        FaultType::Slow => Some(Fault { fails: 0.0, slower: values.get(&knobs::SLOWDOWN), ..usual }),
-        FaultType::Hangs => Some(Fault { fails, silent: true, ..usual }),
+        FaultType::Slow => Some(Fault { fails: 0.0, slowdown: values.get(&knobs::SLOWDOWN), ..usual }),
+        FaultType::Hangs => Some(Fault { fails, hangs: true, ..usual }),
     };
     let lasting = match values.get(&knobs::FAULT_DURATION) {
         NEVER.. => Time::MAX,
@@ -29,26 +29,26 @@ pub(crate) fn system(values: &KnobValues) -> System {
     let end = secs(values.get(&knobs::RUN_LENGTH) as u64);
     System {
         servers: values.get(&knobs::SERVERS) as u32,
-        slots: values.get(&knobs::WORKERS) as usize,
-        work: Time::from_ms_f64(values.get(&knobs::MEAN_SERVICE_TIME)),
+        workers: values.get(&knobs::WORKERS) as usize,
+        service_time: Time::from_ms_f64(values.get(&knobs::MEAN_SERVICE_TIME)),
         load: values.get(&knobs::LOAD) / 100.0,
         balancers: values.get(&knobs::LOAD_BALANCERS) as u32,
-        renewed: Time::from_ms_f64(values.get(&knobs::COUNT_REFRESH_INTERVAL)),
-        time_out: ms(values.get(&knobs::TIMEOUT) as u64),
+        count_refresh: Time::from_ms_f64(values.get(&knobs::COUNT_REFRESH_INTERVAL)),
+        timeout: ms(values.get(&knobs::TIMEOUT) as u64),
         errors: values.get(&knobs::BACKGROUND_ERROR_RATE) / 100.0,
         faults: fault.map(|f| Fault { lasting, ..f }).into_iter().collect(),
-        judged: (secs(5), end),
+        measured_period: (secs(5), end),
         end,
         refresh: secs(1),
         window: secs(10),
         network: us(500),
-        check_sees: false,
+        fails_health_check: false,
     }
 }
 
 impl Default for System {
     fn default() -> Self {
-        System { judged: (Time::ZERO, Time::MAX), ..system_with("fault=none") }
+        System { measured_period: (Time::ZERO, Time::MAX), ..system_with("fault=none") }
     }
 }
 
@@ -59,13 +59,15 @@ pub(crate) fn system_with(knobs: &str) -> System {
 
 pub(crate) fn policy(which: BuiltInPolicy, values: &KnobValues) -> Box<dyn Policy> {
     match which {
-        BuiltInPolicy::RoundRobin => Box::new(InTurn::default()),
+        BuiltInPolicy::RoundRobin => Box::new(RoundRobin::default()),
         BuiltInPolicy::Random => Box::new(AtRandom),
-        BuiltInPolicy::LeastConnections => Box::new(FewestOpen::new(Ties::Random)),
-        BuiltInPolicy::LeastConnectionsInOrder => Box::new(FewestOpen::new(Ties::First)),
-        BuiltInPolicy::PowerOfChoices => Box::new(FewestOfSome { drawn: values.get(&knobs::SAMPLE_SIZE) as u32 }),
-        BuiltInPolicy::ErrorCounting => Box::new(FewestOpen { ties: Ties::Random, count_errors: true }),
-        BuiltInPolicy::CappedEjection => Box::new(LeaveOutSome { most: values.get(&knobs::EJECTION_CAP) as u32 }),
+        BuiltInPolicy::LeastConnections => Box::new(LeastConnections::new(Ties::Random)),
+        BuiltInPolicy::LeastConnectionsInOrder => Box::new(LeastConnections::new(Ties::First)),
+        BuiltInPolicy::PowerOfChoices => Box::new(PowerOfChoices { choices: values.get(&knobs::SAMPLE_SIZE) as u32 }),
+        BuiltInPolicy::ErrorCounting => Box::new(LeastConnections { ties: Ties::Random, count_errors: true }),
+        BuiltInPolicy::CappedEjection => {
+            Box::new(CappedEjection { max_ejected: values.get(&knobs::EJECTION_CAP) as u32 })
+        }
     }
 }
 

@@ -37,10 +37,10 @@ fn starves_unheard(e: &Evidence) -> bool {
 
 /// Whether the scenario has a fault that fails requests and never ends.
 fn fails_throughout(e: &Evidence) -> bool {
-    let System { faults, judged, .. } = &e.scenario.system;
+    let System { faults, measured_period, .. } = &e.scenario.system;
     faults
         .iter()
-        .any(|f| f.fails > 0.0 && f.lasting == Time::MAX && f.from <= judged.1)
+        .any(|f| f.fails > 0.0 && f.lasting == Time::MAX && f.from <= measured_period.1)
 }
 
 /// Whether the faulty servers got less than half of an equal share.
@@ -74,7 +74,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "some servers went 10 s without a response; if asked about such a server, your function would give \
                  it almost no traffic, so it would have no chance to produce one; {} of requests succeeded",
-                format_percent(e.served())
+                format_percent(e.success_rate())
             )
         },
         ask: "how would you find out that a server has recovered?",
@@ -91,7 +91,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "failing servers kept about an equal share of the traffic, and {} of requests failed",
-                format_percent(e.failed())
+                format_percent(e.error_rate())
             )
         },
         ask: "which server would you avoid if the request were your own, and which numbers identify it?",
@@ -101,7 +101,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         signature: |e, unmet| {
             is_about_errors(unmet)
                 && fails_throughout(e)
-                && !e.scenario.system.check_sees
+                && !e.scenario.system.fails_health_check
                 && e.probes.failing > 0.8
                 && e.probes.red < NEGLIGIBLE
                 && e.first().0 > 3.0
@@ -119,13 +119,13 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         key: "red_is_dead",
         signature: |e, unmet| {
             // In other scenarios, no check turns red.
-            e.scenario.system.check_sees
+            e.scenario.system.fails_health_check
                 && is_about_errors(unmet)
                 && e.probes.red < NEGLIGIBLE
                 && e.probes.failing < 0.5
                 && e.probes.one_error > 0.5
                 && ejected_faulty(e)
-                && (overloaded_healthy(e) || 2.0 * e.turned_away().0 > e.failed().0)
+                && (overloaded_healthy(e) || 2.0 * e.rejected().0 > e.error_rate().0)
         },
         assumes: "every server with a red health check can be ejected",
         instead: |e| {
@@ -134,7 +134,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                  of requests succeeded",
                 faulty_servers(e),
                 e.scenario.system.servers,
-                format_percent(e.served())
+                format_percent(e.success_rate())
             )
         },
         ask: "when many checks are red at once, can the remaining servers carry the load?",
@@ -153,7 +153,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "if asked about a server with one error in 481 responses, your function would give it almost no \
                  traffic; in the runs, {} of requests failed",
-                format_percent(e.failed())
+                format_percent(e.error_rate())
             )
         },
         ask: "in steady state, how many of your servers return at least one error in 10 s?",
@@ -186,7 +186,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             // If an answer makes both mistakes, sampling noise would decide which is named.
             && !starves_unheard(e)
             // An answer that ejects servers with red checks fails for that reason instead.
-            && !(e.scenario.system.check_sees && e.probes.red < NEGLIGIBLE)
+            && !(e.scenario.system.fails_health_check && e.probes.red < NEGLIGIBLE)
         },
         assumes: "a server with few requests in flight will have spare capacity until the weights are next updated",
         instead: |e| {

@@ -20,7 +20,7 @@ pub struct View<'a> {
     /// Time since the run began.
     pub now: Time,
     /// Its in-flight requests to each server.
-    pub open: &'a [u32],
+    pub in_flight: &'a [u32],
     /// Recent statistics for each server. Updated before every choice only if the policy needs them.
     pub counts: &'a [Counts],
     /// Whether a server's health check is green.
@@ -33,7 +33,7 @@ pub enum Choice {
     /// To this server, counted from 0.
     Server(usize),
     /// To no server: the request fails.
-    Nobody,
+    Reject,
 }
 
 /// A load-balancing policy. Each load balancer has its own instance.

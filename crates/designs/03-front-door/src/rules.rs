@@ -10,15 +10,15 @@ use std::rc::Rc;
 /// The cap on a weight, which keeps the total finite.
 pub(crate) const MAX_WEIGHT: f64 = 1e6;
 
-/// Round robin.
+/// Picks each server in order.
 #[derive(Clone, Copy, Debug, Default)]
-pub struct InTurn {
+pub struct RoundRobin {
     next: usize,
 }
 
-impl Policy for InTurn {
+impl Policy for RoundRobin {
     fn choose(&mut self, view: &View, _: &mut Stream) -> Choice {
-        let server = self.next % view.open.len();
+        let server = self.next % view.in_flight.len();
         self.next = server + 1;
         Choice::Server(server)
     }
@@ -30,7 +30,7 @@ pub struct AtRandom;
 
 impl Policy for AtRandom {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
-        Choice::Server(random.below(0, view.open.len() as u64) as usize)
+        Choice::Server(random.below(0, view.in_flight.len() as u64) as usize)
     }
 }
 
@@ -43,26 +43,26 @@ pub enum Ties {
     First,
 }
 
-/// Least connections: picks the server with the fewest requests in flight.
+/// Picks the server with the fewest requests in flight.
 #[derive(Clone, Copy, Debug)]
-pub struct FewestOpen {
+pub struct LeastConnections {
     /// How ties are broken.
     pub ties: Ties,
     /// Whether recent errors count as requests in flight.
     pub count_errors: bool,
 }
 
-impl FewestOpen {
+impl LeastConnections {
     /// Plain least connections, without error counting.
-    pub fn new(ties: Ties) -> FewestOpen {
-        FewestOpen { ties, count_errors: false }
+    pub fn new(ties: Ties) -> LeastConnections {
+        LeastConnections { ties, count_errors: false }
     }
 }
 
-impl Policy for FewestOpen {
+impl Policy for LeastConnections {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
         let (mut best, mut fewest, mut tied) = (0, u32::MAX, 0);
-        for (i, open) in view.open.iter().enumerate() {
+        for (i, open) in view.in_flight.iter().enumerate() {
             let errors = if self.count_errors { view.counts[i].errors } else { 0 };
             let open = open + errors;
             if open < fewest {
@@ -85,24 +85,27 @@ impl Policy for FewestOpen {
 
 /// Least connections with capped ejection. Failing servers beyond the cap get an equal share of the traffic.
 #[derive(Clone, Copy, Debug)]
-pub struct LeaveOutSome {
+pub struct CappedEjection {
     /// The maximum number of servers that are ejected at a time.
-    pub most: u32,
+    pub max_ejected: u32,
 }
 
-impl Policy for LeaveOutSome {
+impl Policy for CappedEjection {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
-        let servers = 0..view.open.len();
+        let servers = 0..view.in_flight.len();
         let (failing, healthy): (Vec<usize>, Vec<usize>) = servers.partition(|i| fails(&view.counts[*i]));
-        let kept = failing.get(self.most as usize..).unwrap_or_default();
+        let kept = failing.get(self.max_ejected as usize..).unwrap_or_default();
         let at = random.below(0, (healthy.len() + kept.len()).max(1) as u64) as usize;
         if let Some(server) = kept.get(at) {
             return Choice::Server(*server);
         }
-        let fewest = healthy.iter().map(|i| view.open[*i]).min();
-        let tied: Vec<usize> = healthy.into_iter().filter(|i| Some(view.open[*i]) == fewest).collect();
+        let fewest = healthy.iter().map(|i| view.in_flight[*i]).min();
+        let tied: Vec<usize> = healthy
+            .into_iter()
+            .filter(|i| Some(view.in_flight[*i]) == fewest)
+            .collect();
         match tied.len() {
-            0 => Choice::Nobody,
+            0 => Choice::Reject,
             n => Choice::Server(tied[random.below(0, n as u64) as usize]),
         }
     }
@@ -119,17 +122,17 @@ fn fails(counts: &Counts) -> bool {
 
 /// Power of N choices: picks the server with the fewest requests in flight from a random sample.
 #[derive(Clone, Copy, Debug)]
-pub struct FewestOfSome {
+pub struct PowerOfChoices {
     /// The sample size. Servers are sampled without replacement.
-    pub drawn: u32,
+    pub choices: u32,
 }
 
-impl Policy for FewestOfSome {
+impl Policy for PowerOfChoices {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
-        let servers = view.open.len() as u64;
+        let servers = view.in_flight.len() as u64;
         let (mut best, mut fewest) = (0, u32::MAX);
-        let mut taken: Vec<u64> = Vec::with_capacity(self.drawn as usize);
-        for k in 0..u64::from(self.drawn).min(servers) {
+        let mut taken: Vec<u64> = Vec::with_capacity(self.choices as usize);
+        for k in 0..u64::from(self.choices).min(servers) {
             // Sample from the remaining servers by skipping those already taken, which are kept sorted.
             let mut at = random.below(0, servers - k);
             for t in &taken {
@@ -138,8 +141,8 @@ impl Policy for FewestOfSome {
             let place = taken.partition_point(|t| *t < at);
             taken.insert(place, at);
             // The sample is in random order, so keeping the first of several tied servers is fair.
-            if view.open[at as usize] < fewest {
-                (best, fewest) = (at as usize, view.open[at as usize]);
+            if view.in_flight[at as usize] < fewest {
+                (best, fewest) = (at as usize, view.in_flight[at as usize]);
             }
         }
         Choice::Server(best)
@@ -148,7 +151,7 @@ impl Policy for FewestOfSome {
 
 /// An invalid weight: NaN, infinite or negative.
 #[derive(Clone, Copy, Debug)]
-pub struct NoWeight {
+pub struct InvalidWeight {
     /// The index of the server that it was returned for.
     pub server: usize,
     /// Time since the run began.
@@ -158,25 +161,25 @@ pub struct NoWeight {
 }
 
 /// Records the first invalid weight, if there is one.
-pub type FirstNoWeight = Rc<Cell<Option<NoWeight>>>;
+pub type FirstInvalidWeight = Rc<Cell<Option<InvalidWeight>>>;
 
 /// Weighted random selection, with weights that are updated periodically.
-pub struct ByWeight<W> {
+pub struct WeightedRandom<W> {
     weights: W,
     /// The cumulative weights.
     cumulative: Vec<f64>,
-    invalid_weight: FirstNoWeight,
+    invalid_weight: FirstInvalidWeight,
 }
 
-impl<W: Weights> ByWeight<W> {
+impl<W: Weights> WeightedRandom<W> {
     /// Creates the policy.
     pub fn new(weights: W) -> Self {
-        ByWeight::watched(weights, FirstNoWeight::default())
+        WeightedRandom::watched(weights, FirstInvalidWeight::default())
     }
 
     /// Creates a policy that records its first invalid weight in `invalid_weight`.
-    pub fn watched(weights: W, invalid_weight: FirstNoWeight) -> Self {
-        ByWeight { weights, cumulative: Vec::new(), invalid_weight }
+    pub fn watched(weights: W, invalid_weight: FirstInvalidWeight) -> Self {
+        WeightedRandom { weights, cumulative: Vec::new(), invalid_weight }
     }
 }
 
@@ -186,11 +189,11 @@ impl Weights for Answer {
     }
 }
 
-impl<W: Weights> Policy for ByWeight<W> {
+impl<W: Weights> Policy for WeightedRandom<W> {
     fn choose(&mut self, _: &View, random: &mut Stream) -> Choice {
         let all = self.cumulative.last().copied().unwrap_or(0.0);
         if all <= 0.0 {
-            return Choice::Nobody;
+            return Choice::Reject;
         }
         let at = random.unit() * all;
         Choice::Server(
@@ -208,7 +211,7 @@ impl<W: Weights> Policy for ByWeight<W> {
             let weight = self.weights.weight(server, &fleet);
             journal::record(view.now, || Entry::Weighed(Weighed { server: *server, fleet, weight }));
             if !(weight.is_finite() && weight >= 0.0) && self.invalid_weight.get().is_none() {
-                let found = NoWeight { server: server.number, at: view.now, given: weight };
+                let found = InvalidWeight { server: server.number, at: view.now, given: weight };
                 self.invalid_weight.set(Some(found));
             }
             sum += effective_weight(weight);
@@ -237,7 +240,7 @@ pub(crate) fn weight_inputs(view: &View) -> (Vec<Server>, Fleet) {
     }
     let usual = mean(&all).unwrap_or(sim::ms(100));
     let fleet = Fleet {
-        servers: view.open.len() as f64,
+        servers: view.in_flight.len() as f64,
         failing,
         answers: all.answers.into(),
         errors: all.errors.into(),
@@ -246,7 +249,7 @@ pub(crate) fn weight_inputs(view: &View) -> (Vec<Server>, Fleet) {
     let server = |(i, counts): (usize, &Counts)| Server {
         number: i,
         check_ok: (view.check)(i),
-        open: view.open[i].into(),
+        open: view.in_flight[i].into(),
         answers: counts.answers.into(),
         errors: counts.errors.into(),
         mean_time: mean(counts).unwrap_or(usual),
@@ -254,11 +257,11 @@ pub(crate) fn weight_inputs(view: &View) -> (Vec<Server>, Fleet) {
     (view.counts.iter().enumerate().map(server).collect(), fleet)
 }
 
-/// Equal weights.
+/// Gives every server the same weight.
 #[derive(Clone, Copy, Debug)]
-pub struct AllAlike;
+pub struct EqualWeights;
 
-impl Weights for AllAlike {
+impl Weights for EqualWeights {
     fn weight(&mut self, _: &Server, _: &Fleet) -> f64 {
         1.0
     }
@@ -266,9 +269,9 @@ impl Weights for AllAlike {
 
 /// Ejects every server that fails at least half of its requests, however many there are.
 #[derive(Clone, Copy, Debug)]
-pub struct WithoutFailing;
+pub struct EjectFailing;
 
-impl Weights for WithoutFailing {
+impl Weights for EjectFailing {
     fn weight(&mut self, server: &Server, _: &Fleet) -> f64 {
         f64::from(server.errors == 0.0 || server.errors < server.answers)
     }

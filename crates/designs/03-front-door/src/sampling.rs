@@ -3,7 +3,7 @@
 use crate::knobs::{self, BuiltInPolicy};
 use crate::lab;
 use crate::system::journal::Entry;
-use crate::system::{Door, Fault, Outcome, Server, System, SystemRun, ratio};
+use crate::system::{Fault, LoadBalancers, Outcome, Server, System, SystemRun, ratio};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
@@ -44,7 +44,7 @@ struct Load {
 impl Load {
     fn of_each(run: &SystemRun, policy: BuiltInPolicy, now: Time) -> Vec<Load> {
         let load = |(index, server): (usize, &Server)| {
-            let (in_flight, errors) = run.sim.only::<Door>().in_flight_and_errors(index, now);
+            let (in_flight, errors) = run.sim.only::<LoadBalancers>().in_flight_and_errors(index, now);
             let is_counted = policy == BuiltInPolicy::ErrorCounting;
             Load {
                 in_flight: in_flight.into(),
@@ -122,14 +122,14 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         add_traffic(&mut samples, &traffic, broken, on_healthy.len());
         add_demand(&mut samples, &steps[..step], healthy_capacity(&system, &fault));
         samples.tenths("wait", wait);
-        samples.flag("wait_too_long", wait > system.time_out.as_secs());
+        samples.flag("wait_too_long", wait > system.timeout.as_secs());
         samples.event("start", true);
         samples.event("fault", now >= fault.from);
         samples.event("settled", now >= fault.from + TIME_TO_SETTLE);
-        samples.event("backlog", wait > LONG_WAIT * system.time_out.as_secs());
+        samples.event("backlog", wait > LONG_WAIT * system.timeout.as_secs());
         samples.event("timeouts", ratio(traffic.timeouts, traffic.requests()) > MANY_TIMEOUTS);
-        let has_idle_workers = on_healthy.iter().any(|load| load.held() < system.slots as u64);
-        samples.event("uneven", has_idle_workers && wait > FLOODED * system.time_out.as_secs());
+        let has_idle_workers = on_healthy.iter().any(|load| load.held() < system.workers as u64);
+        samples.event("uneven", has_idle_workers && wait > FLOODED * system.timeout.as_secs());
     }
     Ok(samples)
 }
@@ -139,13 +139,13 @@ fn check(system: &System, policy: BuiltInPolicy, until: f64) -> Result<Fault, St
     if until > system.end.as_secs() {
         return Err(format!("the run ends before {until} s; raise run_lasts"));
     }
-    if system.balancers > 1 || system.renewed > Time::ZERO {
+    if system.balancers > 1 || system.count_refresh > Time::ZERO {
         return Err("the samples describe one load balancer with current counts; set balancers=1 renewed=0".into());
     }
     if POLICIES.iter().all(|(named, _)| *named != policy) {
         return Err("the samples can’t name this policy; use in-turn, fewest, aware or bounded".into());
     }
-    let fails_fast = |fault: &&Fault| fault.fails == 1.0 && !fault.silent && fault.lasting == Time::MAX;
+    let fails_fast = |fault: &&Fault| fault.fails == 1.0 && !fault.hangs && fault.lasting == Time::MAX;
     let fault = system.faults.first().filter(fails_fast);
     let fault = fault.filter(|fault| fault.servers < system.servers && system.errors == 0.0);
     fault.copied().ok_or_else(|| {
@@ -169,9 +169,9 @@ fn note(steps: &mut Vec<Traffic>, at: Time, entry: &Entry, broken: usize) {
     sent.errors += u64::from(outcome == Outcome::Failed);
     let ended = slice_at(steps, STEP, at);
     match outcome {
-        Outcome::Answered if is_broken => ended.broken_successes += 1,
+        Outcome::Succeeded if is_broken => ended.broken_successes += 1,
         Outcome::TimedOut => ended.timeouts += 1,
-        Outcome::Answered | Outcome::Failed => {}
+        Outcome::Succeeded | Outcome::Failed => {}
     }
 }
 
@@ -198,9 +198,9 @@ fn add_settings(samples: &mut Samples, system: &System, fault: &Fault, policy: B
     samples.whole("broken", fault.servers.into());
     samples.whole("healthy", (system.servers - fault.servers).into());
     samples.whole("error_ms", 1e3 * (fault.takes + system.network * 2).as_secs());
-    samples.whole("success_ms", 1e3 * system.work.as_secs());
-    samples.tenths("timeout", system.time_out.as_secs());
-    samples.whole("held_at_timeout", server_capacity(system) * system.time_out.as_secs());
+    samples.whole("success_ms", 1e3 * system.service_time.as_secs());
+    samples.tenths("timeout", system.timeout.as_secs());
+    samples.whole("held_at_timeout", server_capacity(system) * system.timeout.as_secs());
 }
 
 fn add_loads(samples: &mut Samples, on_broken: &[Load], on_healthy: &[Load], is_faulty: bool) {

@@ -18,7 +18,7 @@ const FAULT_START: Time = ms(5_300);
 /// The system for lab settings, measured from the second `from` to the end.
 pub fn system(knobs: &str, from: u64) -> System {
     let mut system = system_with(knobs);
-    system.judged.0 = secs(from);
+    system.measured_period.0 = secs(from);
     system.faults.iter_mut().for_each(|fault| fault.from = FAULT_START);
     system
 }
@@ -61,13 +61,13 @@ pub fn one_slows_down() -> Scenario {
 /// Three servers fail every request in 1 ms. Their health checks are red. Measured for 55 s.
 pub fn three_fail() -> Scenario {
     let (description, knobs) = ("with three servers failing", "broken=3 run_lasts=60");
-    scenario("three", description, knobs, 5, |s| s.check_sees = true)
+    scenario("three", description, knobs, 5, |s| s.fails_health_check = true)
 }
 
 /// Nine servers fail every request in 1 ms, which leaves too few for the load. Their health checks are red.
 pub fn nine_fail() -> Scenario {
     let (description, knobs) = ("with nine servers failing", "broken=9 run_lasts=50");
-    scenario("nine", description, knobs, 20, |s| s.check_sees = true)
+    scenario("nine", description, knobs, 20, |s| s.fails_health_check = true)
 }
 
 /// Eight servers take twice as long as usual throughout the run, but return no errors.
@@ -82,7 +82,7 @@ pub fn eight_are_slow() -> Scenario {
 /// Half of the servers fail every request in 1 ms. Their health checks are red.
 pub fn half_of_them_fail() -> Scenario {
     let (description, knobs) = ("with half of the servers failing", "broken=10 run_lasts=40");
-    scenario("half", description, knobs, 10, |s| s.check_sees = true)
+    scenario("half", description, knobs, 10, |s| s.fails_health_check = true)
 }
 
 /// Twelve servers fail every request in 1 ms from the start. Another joins them every 3 s, until only two are healthy.
@@ -90,7 +90,7 @@ pub fn half_of_them_fail() -> Scenario {
 pub fn fault_spreads() -> Scenario {
     let (description, knobs) = ("with a fault spreading from 12 servers to 18", "broken=12 run_lasts=20");
     scenario("spreading", description, knobs, 0, |s| {
-        s.check_sees = true;
+        s.fails_health_check = true;
         let initial = Fault { from: Time::ZERO, ..s.faults[0] };
         let later = |k: u32| Fault { first: 11 + k, servers: 1, from: secs(3) * u64::from(k), ..initial };
         s.faults = [initial].into_iter().chain((1..=6).map(later)).collect();
@@ -100,7 +100,7 @@ pub fn fault_spreads() -> Scenario {
 /// A shared dependency fails 30% of requests on every server. All health checks are red.
 pub fn all_share_a_fault() -> Scenario {
     let (description, knobs) = ("with a fault shared by all servers", "broken=20 fails=30 run_lasts=40");
-    scenario("shared", description, knobs, 10, |s| s.check_sees = true)
+    scenario("shared", description, knobs, 10, |s| s.fails_health_check = true)
 }
 
 /// Nine servers fail for 7 s each and then recover, starting 4 s apart. Measured after the last one has recovered.

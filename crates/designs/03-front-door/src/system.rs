@@ -3,13 +3,13 @@
 //! Each request has its own random stream, which decides its load balancer, its service time and whether a faulty
 //! server fails it. Two policies therefore see the same workload, and differ only in where they send it.
 
-mod door;
 pub(crate) mod journal;
+mod load_balancers;
 mod measure;
 mod server;
 
-pub use door::Door;
-pub(crate) use door::Outcome;
+pub use load_balancers::LoadBalancers;
+pub(crate) use load_balancers::Outcome;
 pub use measure::{Slice, Totals, ratio};
 pub use server::Server;
 
@@ -31,9 +31,9 @@ pub struct Fault {
     /// The latency of an error. An error doesn't occupy a worker.
     pub takes: Time,
     /// Whether a failed request gets no response at all.
-    pub silent: bool,
+    pub hangs: bool,
     /// The factor by which the service time of the other requests increases.
-    pub slower: f64,
+    pub slowdown: f64,
     /// When it begins.
     pub from: Time,
     /// How long it lasts.
@@ -47,8 +47,8 @@ impl Fault {
         servers: 1,
         fails: 1.0,
         takes: ms(1),
-        silent: false,
-        slower: 1.0,
+        hangs: false,
+        slowdown: 1.0,
         from: secs(5),
         lasting: Time::MAX,
     };
@@ -66,21 +66,21 @@ pub struct System {
     /// The number of servers.
     pub servers: u32,
     /// Workers per server. Further requests wait in its queue.
-    pub slots: usize,
+    pub workers: usize,
     /// The mean service time, which is exponentially distributed.
-    pub work: Time,
+    pub service_time: Time,
     /// The request rate, as a fraction of the servers' total capacity.
     pub load: f64,
     /// The number of load balancers. Each has its own policy, and knows only about the requests that it sent.
     pub balancers: u32,
     /// How often a policy's in-flight counts are refreshed. Zero means that they are always current.
-    pub renewed: Time,
+    pub count_refresh: Time,
     /// How often weights are updated.
     pub refresh: Time,
     /// The window over which responses and latencies are counted.
     pub window: Time,
     /// How long a load balancer waits for a server before it returns an error.
-    pub time_out: Time,
+    pub timeout: Time,
     /// One-way latency between a load balancer and a server.
     pub network: Time,
     /// The background error rate: the fraction of requests that fail in 1 ms on any server.
@@ -88,9 +88,9 @@ pub struct System {
     /// The faults to inject.
     pub faults: Vec<Fault>,
     /// Whether a faulty server's health check turns red. A check exercises less of a server than a request does.
-    pub check_sees: bool,
+    pub fails_health_check: bool,
     /// The measurement period.
-    pub judged: (Time, Time),
+    pub measured_period: (Time, Time),
     /// No request arrives after this.
     pub end: Time,
 }
@@ -98,7 +98,7 @@ pub struct System {
 impl System {
     /// The servers' total capacity, in requests per second.
     pub fn capacity(&self) -> f64 {
-        f64::from(self.servers) * self.slots as f64 / self.work.as_secs()
+        f64::from(self.servers) * self.workers as f64 / self.service_time.as_secs()
     }
 
     /// The request rate, per second.
@@ -116,23 +116,23 @@ impl System {
 #[derive(Clone, Copy, Debug)]
 pub enum Msg {
     /// A request.
-    Ask {
+    Request {
         /// Identifies the request.
         key: Key,
         /// Its service time.
         work: Time,
         /// A uniform random number that decides whether a faulty server fails it.
-        luck: f64,
+        failure_draw: f64,
     },
     /// A successful response.
-    Answer(Key),
+    Response(Key),
     /// An error.
     Error(Key),
 }
 
 sim::nodes! {
-    /// A node. [`Door`], which contains all the load balancers, is node 0.
-    pub enum Part: Msg { Door, Server }
+    /// A node. [`LoadBalancers`], which contains all the load balancers, is node 0.
+    pub enum Part: Msg { LoadBalancers, Server }
 }
 
 /// A run of the system.
@@ -159,7 +159,7 @@ impl SystemRun {
     /// Sets up a run. `policy` is called once for each load balancer.
     pub fn new(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> SystemRun {
         let mut sim = Sim::new(seed, Dist::Constant(system.network));
-        sim.add(Door::new(system, policy, seed).into());
+        sim.add(LoadBalancers::new(system, policy, seed).into());
         for number in 0..system.servers {
             sim.add(Server::new(system, number).into());
         }
@@ -174,11 +174,12 @@ impl SystemRun {
 
     /// The measurements so far.
     pub fn totals(&self) -> Totals {
-        let mut totals = self.sim.only::<Door>().totals.clone();
-        totals.span = self.now().min(self.system.judged.1).min(self.system.end) - self.system.judged.0;
+        let mut totals = self.sim.only::<LoadBalancers>().totals.clone();
+        totals.span =
+            self.now().min(self.system.measured_period.1).min(self.system.end) - self.system.measured_period.0;
         self.sim
             .each::<Server>()
-            .for_each(|server| totals.worked += server.worked);
+            .for_each(|server| totals.busy_time += server.busy_time);
         totals
     }
 }

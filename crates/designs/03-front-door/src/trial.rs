@@ -8,7 +8,7 @@ use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::policy::{Answer, Fleet, Policy, Server, Weights};
 use crate::probes::{Probes, probe_weights};
-use crate::rules::{AllAlike, ByWeight, FirstNoWeight, NoWeight};
+use crate::rules::{EqualWeights, FirstInvalidWeight, InvalidWeight, WeightedRandom};
 use crate::system::{System, SystemRun, Totals, ratio};
 use crate::variation::Variation;
 use design_kit::divergence::Series;
@@ -45,18 +45,18 @@ pub struct Measured {
     /// The answer's responses to made-up inputs.
     pub probes: Probes,
     /// The first invalid weight, if there was one.
-    pub invalid_weight: Option<NoWeight>,
+    pub invalid_weight: Option<InvalidWeight>,
 }
 
 impl Measured {
     /// The error rate, including timeouts.
-    pub fn failed(&self) -> Percent {
-        Percent::of(self.totals.failed())
+    pub fn error_rate(&self) -> Percent {
+        Percent::of(self.totals.error_rate())
     }
 
     /// The success rate.
-    pub fn served(&self) -> Percent {
-        Percent::of(self.totals.served())
+    pub fn success_rate(&self) -> Percent {
+        Percent::of(self.totals.success_rate())
     }
 
     /// The percentage of requests sent to the first faulty server.
@@ -79,8 +79,8 @@ impl Measured {
     }
 
     /// The percentage of requests that were not sent to any server.
-    pub fn turned_away(&self) -> Percent {
-        self.percent_of_requests(self.totals.turned_away)
+    pub fn rejected(&self) -> Percent {
+        self.percent_of_requests(self.totals.rejected)
     }
 }
 
@@ -93,7 +93,7 @@ pub fn pooled(system: &System, runs: u64, policy: &mut dyn FnMut() -> Box<dyn Po
 
 /// Turns weights into a factory for load-balancing policies.
 pub(crate) fn by_weight(answer: impl Fn() -> Answer) -> impl FnMut() -> Box<dyn Policy> {
-    move || Box::new(ByWeight::new(answer()))
+    move || Box::new(WeightedRandom::new(answer()))
 }
 
 /// What a run's calls for a weight revealed.
@@ -149,10 +149,10 @@ impl Experiment for Measured {
     type Trial = Trial;
 
     fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
-        let first = FirstNoWeight::default();
+        let first = FirstInvalidWeight::default();
         let calls = Rc::<Cell<Calls>>::default();
         let counted = || Counted(answer(), Rc::clone(&calls));
-        let mut watched = || -> Box<dyn Policy> { Box::new(ByWeight::watched(counted(), first.clone())) };
+        let mut watched = || -> Box<dyn Policy> { Box::new(WeightedRandom::watched(counted(), first.clone())) };
         let totals = Variation::of(system, seed).run(&mut watched, seed);
         let Calls { all, unheard, least_share } = calls.get();
         Measured {
@@ -174,7 +174,7 @@ impl Experiment for Measured {
     fn replay(scenario: &ScenarioSpec<Self::System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
         let system = Variation::of(&scenario.system, seed).system;
         let yours = SystemRun::new(&system, &mut by_weight(answer), seed);
-        let equal = SystemRun::new(&system, &mut by_weight(|| Box::new(AllAlike)), seed);
+        let equal = SystemRun::new(&system, &mut by_weight(|| Box::new(EqualWeights)), seed);
         let runs = [("your weights", yours), ("equal weights", equal)];
         Pair::new(runs, system).into_replay()
     }
@@ -210,12 +210,12 @@ impl Experiment for Measured {
 
     /// Low latency is no gain when most responses are errors.
     fn may_be_a_trade_off(e: &Evidence) -> bool {
-        e.failed() <= Percent(50.0)
+        e.error_rate() <= Percent(50.0)
     }
 
     /// An invalid weight makes the results meaningless, so no misconception is named.
     fn invalid_output(e: &Evidence) -> Option<Unfit> {
-        let NoWeight { server, at, given } = e.invalid_weight.as_ref()?;
+        let InvalidWeight { server, at, given } = e.invalid_weight.as_ref()?;
         Some(Unfit {
             observed: format!(
                 "your weight for server {server} was {given} at {:.0} s into the run, {}",
@@ -251,7 +251,7 @@ pub(crate) static ERROR_RATE: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "which servers were the failed requests sent to, and what did you know about those servers at the time?",
     },
-    measure: |e| e.failed(),
+    measure: |e| e.error_rate(),
     to_number: |value| value.0,
     unit: "%",
     format: |value, limit| distinct_from_limit(value, limit, format_percent, 4),
@@ -266,7 +266,7 @@ pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "how much traffic did each working server get, and how much can it handle?",
     },
-    measure: |e| e.served(),
+    measure: |e| e.success_rate(),
     to_number: |value| value.0,
     unit: "%",
     format: |value, limit| distinct_from_limit(value, limit, format_percent, 4),
@@ -281,7 +281,7 @@ pub(crate) static LATENCY_P99: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "which servers got more traffic than they could handle, and why did your weights send it there?",
     },
-    measure: |e| e.totals.users.quantile(0.99),
+    measure: |e| e.totals.latencies.quantile(0.99),
     to_number: Time::as_ms,
     unit: "ms",
     format: |value, _| format_time(value),
@@ -296,7 +296,7 @@ pub(crate) static REJECTION_RATE: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "where does a request go when every weight is zero, and could any server still have handled it?",
     },
-    measure: |e| e.turned_away(),
+    measure: |e| e.rejected(),
     to_number: |value| value.0,
     unit: "%",
     format: |value, limit| distinct_from_limit(value, limit, format_percent, 4),

@@ -41,8 +41,11 @@ impl Variation {
             let servers = placement.iter().skip(fault.first as usize).take(fault.servers as usize);
             faults.extend(servers.map(|&first| Fault { first, servers: 1, from, ..*fault }));
         }
-        let judged = (scenario.judged.0 + secs(delay), scenario.judged.1 + secs(delay));
-        let system = System { faults, judged, end: scenario.end + secs(delay), ..scenario.clone() };
+        let measured_period = (
+            scenario.measured_period.0 + secs(delay),
+            scenario.measured_period.1 + secs(delay),
+        );
+        let system = System { faults, measured_period, end: scenario.end + secs(delay), ..scenario.clone() };
         Variation { system, placement, delay }
     }
 
@@ -50,7 +53,7 @@ impl Variation {
     pub fn run(&self, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> Totals {
         let mut totals = SystemRun::new(&self.system, policy, seed).finish().totals();
         totals.slices.drain(..self.delay as usize);
-        for counts in [&mut totals.sent, &mut totals.lost] {
+        for counts in [&mut totals.sent, &mut totals.failures] {
             *counts = self.placement.iter().map(|&server| counts[server as usize]).collect();
         }
         totals

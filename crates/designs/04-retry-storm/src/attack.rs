@@ -3,7 +3,7 @@
 use crate::FOLDER;
 use crate::comparison::{Pair, Period};
 use crate::rules::RetryUpTo;
-use crate::system::{System, SystemRun, Trouble};
+use crate::system::{Slowdown, System, SystemRun};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::comparison::Side;
@@ -217,7 +217,7 @@ impl AttackOutcome for Outcome {
         let sides =
             POLICIES.map(|(name, policy)| Side { name, run: SystemRun::new(&system, &mut || Box::new(policy), seed) });
         let period = Period {
-            from: Trouble::STALL.from,
+            from: Slowdown::STALL.from,
             all_facts: false,
             caption: "From the start of your attack to the end of the run".into(),
             success_label: "Success rate from the start of your attack to the end of the run",
@@ -239,18 +239,18 @@ impl AttackOutcome for Outcome {
 /// The system under an attack, and the start of the measurement period.
 fn system_under(attack: &Attack) -> (System, Time) {
     let speed = attack.capacity_left.fraction();
-    let trouble = Trouble { lasting: attack.lasting, speed, ..Trouble::STALL };
-    let from = trouble.over() + SETTLING_TIME;
+    let slowdown = Slowdown { lasting: attack.lasting, speed, ..Slowdown::STALL };
+    let from = slowdown.end_rounded_up() + SETTLING_TIME;
     let system = System {
         rate: attack.requests_per_second,
-        trouble: (speed < 1.0).then_some(trouble),
+        slowdown: (speed < 1.0).then_some(slowdown),
         end: from + MEASURED,
         ..System::default()
     };
     (system, from)
 }
 
-const NO_BUDGET: RetryUpTo = RetryUpTo::at_once(2);
+const NO_BUDGET: RetryUpTo = RetryUpTo::without_backoff(2);
 const WITH_BUDGET: RetryUpTo = RetryUpTo { budget: Percent(20.0), ..NO_BUDGET };
 /// Both policies, with their names in a replay.
 const POLICIES: [(&str, RetryUpTo); 2] = [("no retry budget", NO_BUDGET), ("20% retry budget", WITH_BUDGET)];
@@ -275,7 +275,7 @@ fn measure(attack: &Attack) -> [SuccessRates; 2] {
 fn success_rate(attack: &Attack, policy: RetryUpTo, seed: u64) -> f64 {
     let (system, from) = system_under(attack);
     let run = SystemRun::new(&system, &mut || Box::new(policy), seed).finish();
-    run.totals().success(from, from + MEASURED)
+    run.totals().success_rate(from, from + MEASURED)
 }
 
 /// The capacity that an attack removes, in seconds of full capacity.

@@ -3,7 +3,7 @@
 use crate::FOLDER;
 use crate::lab::system_with;
 use crate::rules::{NeverRetry, RetryUpTo};
-use crate::system::{System, Trouble};
+use crate::system::{Slowdown, System};
 use crate::trial::{Measured, pooled};
 use design_kit::experiment::Experiment;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
@@ -12,9 +12,9 @@ use models::overload;
 use sim::{Time, secs};
 
 /// Attempts that reach the bottom layer for one request when every attempt fails: `(layers, attempts per layer)`.
-pub type TriesAtTheBottom = fn(u32, u32) -> f64;
+pub type AttemptsAtTheBottom = fn(u32, u32) -> f64;
 /// Mean attempts per request: `(failure rate, maximum attempts)`.
-pub type MeanTries = fn(Percent, u32) -> f64;
+pub type MeanAttempts = fn(Percent, u32) -> f64;
 /// Seconds to drain a backlog: `(queued attempts, capacity in attempts/s, arrivals in attempts/s)`.
 pub type DrainSeconds = fn(f64, f64, f64) -> f64;
 /// The request rate below which a system recovers even if every attempt times out: `(capacity in attempts/s, attempts
@@ -31,21 +31,21 @@ static LAYERS_ADD: Mistake = Mistake {
     ask: "if you draw two layers that make two attempts each, how many attempts reach the bottom?",
 };
 
-static RETRIES_ARE_TRIES: Mistake = Mistake {
+static RETRIES_ARE_ATTEMPTS: Mistake = Mistake {
     key: "retries_are_tries",
     assumes: "the number of attempts is the same as the number of retries",
     instead: "your formula confuses attempts with retries: four attempts are one first attempt and three retries",
     ask: "what does your formula return for a layer that makes one attempt and never retries?",
 };
 
-static ALL_TRIES_USED: Mistake = Mistake {
+static ALL_ATTEMPTS_USED: Mistake = Mistake {
     key: "all_tries_used",
     assumes: "a request that fails once uses all its attempts",
     instead: "when errors are rare, most retries succeed, and no further attempts are sent",
     ask: "of the requests that need a second attempt, how many need a third?",
 };
 
-static ENDLESS_TRIES: Mistake = Mistake {
+static ENDLESS_ATTEMPTS: Mistake = Mistake {
     key: "without_an_end",
     assumes: "a request is retried until it succeeds",
     instead: "your formula sums an infinite series, which has no finite value when every attempt fails",
@@ -68,14 +68,14 @@ static RETRIES_ARE_FREE: Mistake = Mistake {
 
 /// Checks `tries_at_the_bottom` against two published cases and the edge cases.
 #[track_caller]
-pub fn tries_at_the_bottom(f: TriesAtTheBottom) -> Formula {
+pub fn tries_at_the_bottom(f: AttemptsAtTheBottom) -> Formula {
     let case = |description: &str, layers: u32, tries: u32| {
         let power = |base: u32| f64::from(base).powi(layers as i32);
         let mistakes = vec![
             (f64::from(layers * tries), &LAYERS_ADD),
             (f64::from(1 + layers * (tries - 1)), &LAYERS_ADD),
-            (power(tries - 1), &RETRIES_ARE_TRIES),
-            (power(tries + 1), &RETRIES_ARE_TRIES),
+            (power(tries - 1), &RETRIES_ARE_ATTEMPTS),
+            (power(tries + 1), &RETRIES_ARE_ATTEMPTS),
         ];
         Case {
             description: description.into(),
@@ -107,19 +107,19 @@ pub fn tries_at_the_bottom(f: TriesAtTheBottom) -> Formula {
 
 /// Checks `mean_tries` against the edge cases and the simulator.
 #[track_caller]
-pub fn mean_tries(f: MeanTries) -> Formula {
+pub fn mean_tries(f: MeanAttempts) -> Formula {
     let case = |description: &str, failing: f64, max_attempts: u32| {
         let p = failing / 100.0;
         let expected = overload::expected_attempts(p, max_attempts - 1);
         let mistakes = vec![
-            (1.0 + p * f64::from(max_attempts - 1), &ALL_TRIES_USED),
-            (1.0 / (1.0 - p), &ENDLESS_TRIES),
-            (overload::expected_attempts(p, max_attempts), &RETRIES_ARE_TRIES),
+            (1.0 + p * f64::from(max_attempts - 1), &ALL_ATTEMPTS_USED),
+            (1.0 / (1.0 - p), &ENDLESS_ATTEMPTS),
+            (overload::expected_attempts(p, max_attempts), &RETRIES_ARE_ATTEMPTS),
             (
                 max_attempts
                     .checked_sub(2)
                     .map_or(0.0, |retries| overload::expected_attempts(p, retries)),
-                &RETRIES_ARE_TRIES,
+                &RETRIES_ARE_ATTEMPTS,
             ),
         ];
         Case {
@@ -131,8 +131,10 @@ pub fn mean_tries(f: MeanTries) -> Formula {
         }
     };
     let failing = system_with("stall_lasts=0 failing=30", (5, 30));
-    let measured = pooled(&failing, Measured::INITIAL_RUNS, &|| Box::new(RetryUpTo::at_once(3)));
-    let measured = measured.tries_per_request(secs(5), secs(30));
+    let measured = pooled(&failing, Measured::INITIAL_RUNS, &|| {
+        Box::new(RetryUpTo::without_backoff(3))
+    });
+    let measured = measured.attempts_per_request(secs(5), secs(30));
     let ask = "with at most two attempts and a 50% failure rate, how many attempts does the average request make, \
                including requests that never succeed?";
     Formula::new(FOLDER, " attempts", ask)
@@ -185,9 +187,12 @@ pub fn drain_seconds(f: DrainSeconds) -> Formula {
     // Simulate the stall with no retries. The success rate recovers shortly before the backlog has fully drained.
     let system = system_with("", (10, 100));
     let totals = pooled(&system, Measured::INITIAL_RUNS, &|| Box::new(NeverRetry));
-    let recovery = totals.well_after(secs(20), system.end).unwrap_or(Time::MAX).as_secs();
+    let recovery = totals
+        .recovery_time(secs(20), system.end)
+        .unwrap_or(Time::MAX)
+        .as_secs();
     let (backlog, capacity, rate) = (
-        system.rate * Trouble::STALL.lasting.as_secs(),
+        system.rate * Slowdown::STALL.lasting.as_secs(),
         system.capacity(),
         system.rate,
     );
@@ -224,10 +229,10 @@ pub fn stable_load(f: StableLoad) -> Formula {
         let per = |n: u32| capacity / f64::from(n);
         let mistakes = vec![
             (capacity, &RETRIES_ARE_FREE),
-            (per(tries + 1), &RETRIES_ARE_TRIES),
+            (per(tries + 1), &RETRIES_ARE_ATTEMPTS),
             // With one attempt, this mistake divides by zero unless the formula guards against it.
-            (per(tries - 1), &RETRIES_ARE_TRIES),
-            (per((tries - 1).max(1)), &RETRIES_ARE_TRIES),
+            (per(tries - 1), &RETRIES_ARE_ATTEMPTS),
+            (per((tries - 1).max(1)), &RETRIES_ARE_ATTEMPTS),
         ];
         Case {
             description: description.into(),
@@ -240,8 +245,10 @@ pub fn stable_load(f: StableLoad) -> Formula {
     // In simulation, the system must recover from a stall at 10% below the formula's load, but not at 10% above it.
     let recovers = |load: f64| {
         let system = System { rate: load, ..system_with("stall_lasts=3", (10, 60)) };
-        let totals = pooled(&system, Measured::INITIAL_RUNS, &|| Box::new(RetryUpTo::at_once(4)));
-        f64::from(totals.success(secs(55), secs(60)) > 0.5)
+        let totals = pooled(&system, Measured::INITIAL_RUNS, &|| {
+            Box::new(RetryUpTo::without_backoff(4))
+        });
+        f64::from(totals.success_rate(secs(55), secs(60)) > 0.5)
     };
     let ask = "with no retries, what is the highest load that the dependency can sustain?";
     Formula::new(FOLDER, " requests/s", ask)
@@ -272,8 +279,8 @@ pub fn stable_load(f: StableLoad) -> Formula {
                  brief has {:.0}. To approve that policy as it is, you would need more than {:.0} workers instead \
                  of {}.",
                 system.rate,
-                system.slots as f64 * system.rate / safe,
-                system.slots
+                system.workers as f64 * system.rate / safe,
+                system.workers
             )
         })
 }

@@ -61,19 +61,19 @@ impl Comparison for Pair {
              capacity.",
         );
         let capacity = self.system.capacity();
-        let peak = reports.iter().flat_map(|r| &r.totals.slices).map(Slice::tries).max();
+        let peak = reports.iter().flat_map(|r| &r.totals.slices).map(Slice::attempts).max();
         View {
             charts: vec![
                 Chart::new(
                     "useful",
                     "Goodput: responses that arrived before their attempt timed out.",
-                    self.over_time(useful, "goodput", reports, |s| s.useful)
+                    self.over_time(useful, "goodput", reports, |s| s.goodput)
                         .range(0.0, capacity.max(self.system.rate) * 1.3),
                 ),
                 Chart::new(
                     "sent",
                     "Load on the dependency: all attempts sent, including retries.",
-                    self.over_time(sent, "attempts sent", reports, Slice::tries)
+                    self.over_time(sent, "attempts sent", reports, Slice::attempts)
                         .limit("capacity", capacity)
                         .range(0.0, (peak.unwrap_or(0) as f64).max(capacity) * 1.2),
                 ),
@@ -100,13 +100,13 @@ impl Pair {
 
     /// Whether the measurement period extends past the end of a fault.
     fn covers_recovery(&self) -> bool {
-        let to = self.system.judged.1.min(self.system.end);
-        self.system.trouble.is_some_and(|t| to > t.end())
+        let to = self.system.measured_period.1.min(self.system.end);
+        self.system.slowdown.is_some_and(|t| to > t.end())
     }
 
     /// The end of the reporting period so far.
     fn until(&self) -> Time {
-        self.completed_until().min(self.system.judged.1)
+        self.completed_until().min(self.system.measured_period.1)
     }
 
     /// The last whole second that both runs have completed.
@@ -117,15 +117,15 @@ impl Pair {
 
     /// The first whole second after the fault, or the start of the period if there is no fault.
     fn fault_end(&self) -> Time {
-        self.system.trouble.map_or(self.period.from, |t| t.over())
+        self.system.slowdown.map_or(self.period.from, |t| t.end_rounded_up())
     }
 
     fn report(&self, side: &Side<SystemRun>) -> Report {
         let totals = side.run.totals();
         let until = self.until();
         Report {
-            recovery: totals.well_after(self.fault_end(), until),
-            success_rate: totals.success(self.period.from, until),
+            recovery: totals.recovery_time(self.fault_end(), until),
+            success_rate: totals.success_rate(self.period.from, until),
             totals,
         }
     }
@@ -138,10 +138,10 @@ impl Pair {
             let Column { key, name, .. } = column;
             let t = &report.totals;
             let all = t.span(self.period.from, until);
-            let last = t.span(fault_end - secs(5), fault_end).tries() as f64 / 5.0;
+            let last = t.span(fault_end - secs(5), fault_end).attempts() as f64 / 5.0;
             let late = t.span(fault_end + secs(60), fault_end + secs(65));
             let first = t.span(fault_end, fault_end + SLICE);
-            let latency = |q| t.users.quantile(q).as_ms();
+            let latency = |q| t.latencies.quantile(q).as_ms();
 
             let fact = Fact::new("served", self.period.success_label, report.success_rate * 100.0, "%", 1);
             facts.push(column.fact(Axis::Failure, fact).short("Success rate"));
@@ -171,7 +171,7 @@ impl Pair {
             let fact = Fact::new(
                 "peak",
                 "Peak attempts per request (worst 5 s)",
-                t.peak_tries(self.period.from, until),
+                t.peak_amplification(self.period.from, until),
                 "",
                 2,
             );
@@ -189,7 +189,7 @@ impl Pair {
             let fact = Fact::new(
                 "useful",
                 "Responses in time per 1,000 completed attempts, one minute after the fault",
-                1_000.0 * ratio(late.useful, late.served),
+                1_000.0 * ratio(late.goodput, late.completed),
                 "",
                 0,
             );
@@ -202,7 +202,7 @@ impl Pair {
             let fact = Fact::new(
                 "wait",
                 "Queueing delay for an attempt that arrives just after the fault",
-                ratio(first.waits_us, first.begun) / 1e6,
+                ratio(first.waits_us, first.started) / 1e6,
                 "s",
                 1,
             );
@@ -215,7 +215,7 @@ impl Pair {
             let fact = Fact::new(
                 "held_back",
                 "Requests for healthy shards rejected locally",
-                100.0 * ratio(all.good_held_back, all.good),
+                100.0 * ratio(all.healthy_rejected_locally, all.to_healthy_shards),
                 "%",
                 1,
             );
@@ -224,7 +224,7 @@ impl Pair {
             let fact = Fact::new(
                 "refused",
                 "Attempts rejected by a full queue",
-                100.0 * ratio(all.queue_full, all.tries()),
+                100.0 * ratio(all.queue_full, all.attempts()),
                 "%",
                 1,
             );
@@ -245,7 +245,7 @@ impl Pair {
                 if !self.covers_recovery() || until < fault_end + secs(65) {
                     omitted.push("useful");
                 }
-                if t.users.is_empty() {
+                if t.latencies.is_empty() {
                     omitted.extend(["p50", "p99"]);
                 }
             }
@@ -300,7 +300,7 @@ impl Pair {
             let points = report.totals.slices.iter().take(seconds).enumerate();
             figure = figure.line(side.name, points.map(|(i, s)| (i as f64 + 0.5, of(s) as f64)));
         }
-        match self.system.trouble {
+        match self.system.slowdown {
             Some(t) => figure.shade(t.from.as_secs(), t.end().as_secs(), "fault"),
             None => figure,
         }
@@ -319,13 +319,13 @@ impl Pair {
                 ("recovery time", &|r| {
                     r.recovery.map_or("not recovered".into(), format_seconds)
                 }),
-                ("attempts sent", &count(Slice::tries)),
-                ("attempts completed by the dependency", &count(|s| s.served)),
-                ("responses in time", &count(|s| s.useful)),
+                ("attempts sent", &count(Slice::attempts)),
+                ("attempts completed by the dependency", &count(|s| s.completed)),
+                ("responses in time", &count(|s| s.goodput)),
                 ("attempts rejected by a full queue", &count(|s| s.queue_full)),
-                ("requests rejected locally", &count(|s| s.held_back)),
+                ("requests rejected locally", &count(|s| s.rejected_locally)),
                 ("p99 latency of successful requests", &|r| {
-                    let latencies = &r.totals.users;
+                    let latencies = &r.totals.latencies;
                     if latencies.is_empty() && !self.period.all_facts {
                         String::new()
                     } else {

@@ -2,7 +2,7 @@
 
 use crate::contention::CONTENTION;
 use crate::rules::RetryUpTo;
-use crate::system::{System, SystemRun, Trouble};
+use crate::system::{Slowdown, System, SystemRun};
 use design_kit::lab::SEED;
 use judge::percent;
 use models::{Input, Model, exactly, input, output};
@@ -22,26 +22,26 @@ const MEASURED: Time = secs(120);
 fn outage(load: f64, capacity: f64, tries: u32, outage_s: f64, retries_per_s: f64) -> [f64; 2] {
     let lasting = Time::from_ms_f64(outage_s * 1_000.0);
     let end = OUTAGE_FROM + lasting + AFTER;
-    let slots = 30;
+    let workers = 30;
     let system = System {
         // With one process, its retry budget applies to the whole system.
         processes: 1,
         rate: load,
-        slots,
-        work: Time::from_ms_f64(1_000.0 * slots as f64 / capacity),
-        trouble: (outage_s > 0.0).then_some(Trouble { from: OUTAGE_FROM, lasting, speed: 0.0 }),
+        workers,
+        service_time: Time::from_ms_f64(1_000.0 * workers as f64 / capacity),
+        slowdown: (outage_s > 0.0).then_some(Slowdown { from: OUTAGE_FROM, lasting, speed: 0.0 }),
         end,
         ..System::default()
     };
     let budget = percent(100.0 * retries_per_s / load);
-    let policy = RetryUpTo { budget, ..RetryUpTo::at_once(tries) };
+    let policy = RetryUpTo { budget, ..RetryUpTo::without_backoff(tries) };
     let run = SystemRun::new(&system, &mut || Box::new(policy), SEED).finish();
     let last = run.totals().span(end - MEASURED, end);
-    [last.tries(), last.useful].map(|count| count as f64 / MEASURED.as_secs())
+    [last.attempts(), last.goodput].map(|count| count as f64 / MEASURED.as_secs())
 }
 
 const CAPACITY: Input = input("capacity", "Capacity", "per s", (50.0, 300.0, 600.0), false);
-const TRIES: Input = input(
+const ATTEMPTS: Input = input(
     "tries",
     "Attempts per request, including the first",
     "",
@@ -59,7 +59,7 @@ pub const BRONSON: Model = Model {
     inputs: &[
         input("load", "Request rate", "per s", (20.0, 280.0, 600.0), false),
         CAPACITY,
-        TRIES,
+        ATTEMPTS,
         input("outage", "Outage duration", "s", (0.0, 10.0, 60.0), false),
         input(
             "retry_limit",
@@ -87,7 +87,7 @@ pub const BRONSON_THRESHOLD: Model = Model {
     source: "bronson2021",
     inputs: &[
         CAPACITY,
-        TRIES,
+        ATTEMPTS,
         input("outage", "Outage duration", "s", (1.0, 10.0, 60.0), false),
     ],
     outputs: &[output("load", "Highest load that recovers", "per s", 0)],

@@ -2,7 +2,7 @@
 
 use crate::knobs::KNOBS;
 use crate::lab;
-use crate::system::{System, Trouble};
+use crate::system::{Slowdown, System};
 use sim::Time;
 
 pub use crate::recording::record;
@@ -21,6 +21,6 @@ pub fn system_with(settings: &str, period: (u64, u64)) -> System {
 }
 
 /// When work that starts now completes, given a fault.
-pub fn completion_time(fault: &Trouble, now: Time, work: Time) -> Time {
+pub fn completion_time(fault: &Slowdown, now: Time, work: Time) -> Time {
     fault.completion_time(now, work)
 }

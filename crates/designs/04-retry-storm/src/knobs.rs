@@ -21,10 +21,10 @@ pub(crate) enum BuiltInPolicy {
 impl BuiltInPolicy {
     /// Creates the policy, configured by the knobs that apply to it.
     pub(crate) fn build(self, values: &KnobValues) -> Answer {
-        let tries = values.get(&MAX_ATTEMPTS) as u32;
-        let immediate = RetryUpTo::at_once(tries);
+        let max_attempts = values.get(&MAX_ATTEMPTS) as u32;
+        let immediate = RetryUpTo::without_backoff(max_attempts);
         let budget = RetryUpTo { budget: percent(values.get(&RETRY_BUDGET)), ..immediate };
-        let rate_breaker = Breaker { tries, opens: Opens::AtShare(percent(values.get(&BREAKER_RATE))) };
+        let rate_breaker = Breaker { max_attempts, opens: Opens::AtShare(percent(values.get(&BREAKER_RATE))) };
         match self {
             Self::NoRetries => Box::new(NeverRetry),
             Self::Immediate => Box::new(immediate),
@@ -34,11 +34,11 @@ impl BuiltInPolicy {
                 } else {
                     immediate
                 };
-                Box::new(RetryUpTo { pause: Time::from_ms_f64(values.get(&INITIAL_BACKOFF)), ..limits })
+                Box::new(RetryUpTo { initial_backoff: Time::from_ms_f64(values.get(&INITIAL_BACKOFF)), ..limits })
             }
             Self::Budget => Box::new(budget),
             Self::CountBreaker => {
-                Box::new(Breaker { tries, opens: Opens::AtFailures(values.get(&BREAKER_COUNT) as u32) })
+                Box::new(Breaker { max_attempts, opens: Opens::AtFailures(values.get(&BREAKER_COUNT) as u32) })
             }
             Self::RateBreaker => Box::new(rate_breaker),
             Self::BudgetAndBreaker => Box::new(BudgetAndBreaker { budget, breaker: rate_breaker }),

@@ -3,7 +3,7 @@
 use crate::comparison::{Pair, Period};
 use crate::knobs::{self, KNOBS, UNBOUNDED_QUEUE};
 use crate::overview::{ANSWERS, OVERVIEW};
-use crate::system::{System, SystemRun, Trouble};
+use crate::system::{Slowdown, System, SystemRun};
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
@@ -36,7 +36,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
         }
     });
     let period = Period {
-        from: system.trouble.map_or(secs(5), |fault| fault.from),
+        from: system.slowdown.map_or(secs(5), |fault| fault.from),
         all_facts: true,
         caption: "From the start of the fault to the end of the run".into(),
         success_label: "Success rate from the start of the fault to the end of the run",
@@ -54,25 +54,25 @@ pub(crate) fn system(values: &KnobValues) -> System {
     let own_queues = values.get(&knobs::ONE_QUEUE_PER_SHARD);
     let queues = if own_queues { defaults.shards as usize } else { 1 };
     System {
-        slots: (values.get(&knobs::WORKERS) as usize).next_multiple_of(queues),
+        workers: (values.get(&knobs::WORKERS) as usize).next_multiple_of(queues),
         processes: values.get(&knobs::PROCESSES) as u32,
         rate: values.get(&knobs::REQUEST_RATE),
-        time_out: Time::from_ms_f64(values.get(&knobs::TIMEOUT)),
+        timeout: Time::from_ms_f64(values.get(&knobs::TIMEOUT)),
         calls: values.get(&knobs::UPSTREAM_CALLS) as u32,
-        patience: seconds(values.get(&knobs::USER_DEADLINE)),
-        work: Time::from_ms_f64(values.get(&knobs::SERVICE_TIME)),
+        user_deadline: seconds(values.get(&knobs::USER_DEADLINE)),
+        service_time: Time::from_ms_f64(values.get(&knobs::SERVICE_TIME)),
         queue: match values.get(&knobs::QUEUE_SIZE) {
             UNBOUNDED_QUEUE.. => usize::MAX,
             bound => bound as usize,
         },
-        newest_first: values.get(&knobs::LIFO_QUEUE),
-        withdraw: values.get(&knobs::CANCEL_ON_TIMEOUT),
+        is_lifo: values.get(&knobs::LIFO_QUEUE),
+        cancels_queued: values.get(&knobs::CANCEL_ON_TIMEOUT),
         own_queues,
         network: Time::from_ms_f64(values.get(&knobs::NETWORK_LATENCY)),
         lost: values.get(&knobs::LOST_ATTEMPTS) / 100.0,
         failing: values.get(&knobs::ERROR_RATE) / 100.0,
         dead_shard: values.get(&knobs::ONE_SHARD_DOWN),
-        trouble: (lasting > ms(0) && speed < 1.0).then_some(Trouble { lasting, speed, ..Trouble::STALL }),
+        slowdown: (lasting > ms(0) && speed < 1.0).then_some(Slowdown { lasting, speed, ..Slowdown::STALL }),
         end: secs(values.get(&knobs::RUN_DURATION) as u64),
         ..defaults
     }
@@ -81,5 +81,5 @@ pub(crate) fn system(values: &KnobValues) -> System {
 /// The system for lab settings such as `failing=20`, measured from second `from` until the run ends at second `to`.
 /// Scenarios use it so that the lab can reproduce them.
 pub(crate) fn system_with(settings: &str, (from, to): (u64, u64)) -> System {
-    System { judged: (secs(from), secs(to)), end: secs(to), ..system(&KNOBS.parse(settings)) }
+    System { measured_period: (secs(from), secs(to)), end: secs(to), ..system(&KNOBS.parse(settings)) }
 }

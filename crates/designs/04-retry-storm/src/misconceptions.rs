@@ -31,7 +31,7 @@ fn affected_by_retries(unmet: &Objective) -> bool {
 
 /// Whether nearly every request used all its attempts at the peak, with no retry budget to stop it.
 fn unlimited(e: &Evidence) -> bool {
-    let max_attempts = f64::from(e.totals.most_tries);
+    let max_attempts = f64::from(e.totals.most_attempts);
     peak_amplification(e) >= FLOOD_AMPLIFICATION
         && peak_amplification(e) >= 0.8 * max_attempts
         && e.probes.retries_when_all_fails
@@ -41,15 +41,19 @@ fn unlimited(e: &Evidence) -> bool {
 fn floods(e: &Evidence, unmet: &Objective) -> bool {
     // A flood explains a failure to recover only if it continued. A policy that backs off has a different problem.
     let continued = *unmet != RECOVERY_TIME || retry_rate(e).0 >= 50.0;
-    affected_by_retries(unmet) && system(e).trouble.is_some() && counts(e).held_back == 0 && unlimited(e) && continued
+    affected_by_retries(unmet)
+        && system(e).slowdown.is_some()
+        && counts(e).rejected_locally == 0
+        && unlimited(e)
+        && continued
 }
 
 /// Whether the last flood was followed by 10 s with almost no retries, in which most requests still failed.
 fn retries_ran_out(e: &Evidence) -> bool {
-    let (from, to) = system(e).judged;
+    let (from, to) = system(e).measured_period;
     let starts = (from.as_secs() as u64..to.as_secs() as u64).step_by(5);
     let spans: Vec<Slice> = starts.map(|at| e.totals.span(secs(at), secs(at + 5))).collect();
-    let tries = |s: &Slice| ratio(s.tries(), s.requests);
+    let tries = |s: &Slice| ratio(s.attempts(), s.requests);
     let is_starved = |s: &&Slice| tries(s) < 1.1 && 2 * s.succeeded < s.requests;
     let last_flood = spans.iter().rposition(|s| tries(s) >= FLOOD_AMPLIFICATION);
     last_flood.is_some_and(|i| spans[i..].iter().filter(is_starved).count() >= 2)
@@ -58,14 +62,14 @@ fn retries_ran_out(e: &Evidence) -> bool {
 /// Whether the objective was missed mainly because failures led to local rejections, with no stall or slowdown.
 fn rejected_without_overload(e: &Evidence, unmet: &Objective) -> bool {
     (*unmet == HEALTHY_REQUESTS_REJECTED || *unmet == REJECTED_AFTER_WARM_UP || *unmet == SUCCESS_RATE)
-        && system(e).trouble.is_none()
-        && 2 * counts(e).held_back > counts(e).good.saturating_sub(counts(e).succeeded)
+        && system(e).slowdown.is_none()
+        && 2 * counts(e).rejected_locally > counts(e).to_healthy_shards.saturating_sub(counts(e).succeeded)
         && !e.probes.stops_when_healthy
 }
 
 /// Whether a success or recovery objective was missed in a scenario with a stall or slowdown.
 fn missed_during_fault(e: &Evidence, unmet: &Objective) -> bool {
-    (*unmet == RECOVERY_TIME || *unmet == SUCCESS_RATE) && system(e).trouble.is_some()
+    (*unmet == RECOVERY_TIME || *unmet == SUCCESS_RATE) && system(e).slowdown.is_some()
 }
 
 /// Seconds of work in a full queue.
@@ -83,12 +87,12 @@ fn describe_queue(system: &System) -> String {
 
 /// The longest that anyone waits for an attempt.
 fn max_wait(system: &System) -> Time {
-    system.time_out.min(system.patience)
+    system.timeout.min(system.user_deadline)
 }
 
 /// Whether the success rate was missed because of isolated failures, with no requests rejected locally.
 fn missed_on_isolated_failures(e: &Evidence, unmet: &Objective) -> bool {
-    *unmet == SUCCESS_RATE && counts(e).held_back == 0 && ["lost", "errors"].contains(&e.scenario.key)
+    *unmet == SUCCESS_RATE && counts(e).rejected_locally == 0 && ["lost", "errors"].contains(&e.scenario.key)
 }
 
 /// Explains how the policy drew conclusions from too few attempts.
@@ -109,12 +113,12 @@ fn describe_small_sample(e: &Evidence) -> String {
 
 /// The attempt rate in the last 10 s of the measurement period, per run.
 fn final_attempt_rate(e: &Evidence) -> f64 {
-    final_counts(e).tries() as f64 / 10.0 / e.totals.runs.max(1) as f64
+    final_counts(e).attempts() as f64 / 10.0 / e.totals.runs.max(1) as f64
 }
 
 /// Describes how many requests were rejected locally.
 fn describe_rejections(e: &Evidence) -> String {
-    let rejected = Percent::of(ratio(counts(e).held_back, counts(e).requests));
+    let rejected = Percent::of(ratio(counts(e).rejected_locally, counts(e).requests));
     format!("{} of requests were rejected locally", percentage(rejected))
 }
 
@@ -133,7 +137,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         signature: |e, unmet| {
             *unmet == SUCCESS_RATE
                 && counts(e).retries == 0
-                && counts(e).held_back == 0
+                && counts(e).rejected_locally == 0
                 && !e.probes.retries_timeouts
                 && !e.probes.retries_errors
         },
@@ -150,8 +154,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         key: "endless",
         signature: |e, unmet| {
             affected_by_retries(unmet)
-                && counts(e).held_back == 0
-                && e.totals.most_tries >= 8
+                && counts(e).rejected_locally == 0
+                && e.totals.most_attempts >= 8
                 && retry_rate(e).0 >= 50.0
         },
         assumes: "every request succeeds after enough retries",
@@ -159,7 +163,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "some requests were attempted {} times, and the retry rate was {}; requests that had failed repeatedly \
                  were still being retried",
-                e.totals.most_tries,
+                e.totals.most_attempts,
                 percentage(retry_rate(e))
             )
         },
@@ -186,7 +190,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "share_of_the_failures",
         signature: |e, unmet| {
-            let too_many = affected_by_retries(unmet) && system(e).trouble.is_some() && counts(e).held_back == 0;
+            let too_many =
+                affected_by_retries(unmet) && system(e).slowdown.is_some() && counts(e).rejected_locally == 0;
             e.probes.grows_with_failures && (too_many || missed_on_isolated_failures(e, unmet))
         },
         assumes: "more failures justify more retries",
@@ -202,8 +207,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         // A new instance retries whatever the counters say, so it was stopped by its own state.
         signature: |e, unmet| {
             affected_by_retries(unmet)
-                && counts(e).held_back == 0
-                && system(e).trouble.is_some()
+                && counts(e).rejected_locally == 0
+                && system(e).slowdown.is_some()
                 && e.probes.retries_when_all_fails
                 && retries_ran_out(e)
         },
@@ -219,7 +224,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     },
     Misconception {
         key: "spread_out",
-        signature: |e, unmet| floods(e, unmet) && !mostly_immediate(e) && e.totals.most_tries >= 3,
+        signature: |e, unmet| floods(e, unmet) && !mostly_immediate(e) && e.totals.most_attempts >= 3,
         assumes: "backoff reduces the number of retries",
         instead: |e| {
             format!(
@@ -231,14 +236,14 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     },
     Misconception {
         key: "few_for_each",
-        signature: |e, unmet| floods(e, unmet) && e.totals.most_tries <= 3,
+        signature: |e, unmet| floods(e, unmet) && e.totals.most_attempts <= 3,
         assumes: "a few attempts per request add little load overall",
         instead: |e| format!("{}, because requests used nearly all their attempts", describe_peak(e)),
         ask: "how many requests need a retry in normal operation, and how many when the dependency stops responding?",
     },
     Misconception {
         key: "at_once",
-        signature: |e, unmet| floods(e, unmet) && e.totals.most_tries >= 4,
+        signature: |e, unmet| floods(e, unmet) && e.totals.most_attempts >= 4,
         assumes: "a call that has just failed will succeed a moment later",
         instead: |e| {
             format!(
@@ -254,7 +259,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             let system = system(e);
             let headroom = system.capacity() - final_attempt_rate(e);
             missed_during_fault(e, unmet)
-                && counts(e).held_back == 0
+                && counts(e).rejected_locally == 0
                 && counts(e).retries > 0
                 && !e.probes.retries_when_all_fails
                 && headroom < 0.4 * (system.capacity() - system.rate)
@@ -279,7 +284,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         key: "share_of_nothing",
         signature: |e, unmet| {
             let Probes { retries_timeouts, retries_when_quiet, stops_when_quiet, .. } = e.probes;
-            let gives_up = counts(e).held_back == 0 && retries_timeouts && !retries_when_quiet && retry_rate(e).0 < 3.0;
+            let gives_up =
+                counts(e).rejected_locally == 0 && retries_timeouts && !retries_when_quiet && retry_rate(e).0 < 3.0;
             *unmet == SUCCESS_RATE && e.scenario.key == "quiet" && (gives_up || stops_when_quiet)
         },
         assumes: "a percentage is meaningful even with very few requests",
@@ -346,8 +352,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "half of the requests that lost an attempt took {} or longer: {} for the timeout, and most of the rest \
                  for your backoff",
-                format_time(e.totals.users.quantile(0.99)),
-                format_time(system(e).time_out)
+                format_time(e.totals.latencies.quantile(0.99)),
+                format_time(system(e).timeout)
             )
         },
         ask: "if attempts are lost at random and the dependency is healthy, what do you gain by waiting before a \
@@ -387,7 +393,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         signature: |e, unmet| {
             (*unmet == RECOVERY_TIME || missed_during_fault(e, unmet))
                 && !e.probes.stops_when_healthy
-                && 10 * final_counts(e).held_back > 9 * final_counts(e).requests
+                && 10 * final_counts(e).rejected_locally > 9 * final_counts(e).requests
                 && final_attempt_rate(e) < 0.5 * system(e).capacity()
         },
         assumes: "a dependency that has failed never recovers",
@@ -425,7 +431,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             && e.scenario.key != "batch"
             && queue_seconds(system(e)) > 0.5 * max_wait(system(e)).as_secs()
             // With a shorter wait, responses are late even without a queue.
-            && max_wait(system(e)) >= system(e).work * 3
+            && max_wait(system(e)) >= system(e).service_time * 3
             && late_responses(e).0 > 20.0
         },
         assumes: "any attempt that fits in the queue will get a response in time",
@@ -443,12 +449,12 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "short_time_out",
         signature: |e, unmet| {
-            let System { patience, time_out, .. } = *system(e);
+            let System { user_deadline, timeout, .. } = *system(e);
             // Responses missed the timeout although the user would still have accepted them.
             *unmet == SUCCESS_RATE
-                && system(e).trouble.is_some()
-                && patience > time_out * 2
-                && queue_seconds(system(e)).min(patience.as_secs()) > time_out.as_secs()
+                && system(e).slowdown.is_some()
+                && user_deadline > timeout * 2
+                && queue_seconds(system(e)).min(user_deadline.as_secs()) > timeout.as_secs()
                 && late_responses(e).0 > 20.0
         },
         assumes: "a short timeout costs nothing",
@@ -457,7 +463,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
                 "{} of responses were too late, because attempts timed out after {} and spent longer than that in the \
                  queue",
                 percentage(late_responses(e)),
-                format_time(system(e).time_out)
+                format_time(system(e).timeout)
             )
         },
         ask: "how long is the queueing delay when the stall ends, and how long can this service afford to wait?",
@@ -474,7 +480,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         signature: |e, unmet| {
             [&PEAK_AMPLIFICATION.objective, &RETRY_RATE.objective].contains(&unmet)
                 && system(e).calls > 1
-                && e.totals.most_tries > 1
+                && e.totals.most_attempts > 1
                 && peak_amplification(e) >= FLOOD_AMPLIFICATION
         },
         assumes: "every layer should retry its own failures",

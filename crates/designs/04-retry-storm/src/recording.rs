@@ -55,10 +55,10 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     }
     Ok(Recording::Queue(Queue {
         capacity: system.capacity(),
-        timeout: system.time_out.as_secs(),
+        timeout: system.timeout.as_secs(),
         limit: (system.queue < usize::MAX).then_some(system.queue),
         stall: system
-            .trouble
+            .slowdown
             .map(|stall| (stall.from.as_secs(), stall.end().as_secs())),
         attempts,
     }))
@@ -66,12 +66,12 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
 
 fn check_drawable(system: &System) -> Result<(), String> {
     let unsupported = [
-        (system.slots > 1 || system.own_queues, "more than one worker"),
-        (system.newest_first, "a LIFO queue"),
-        (system.withdraw, "cancelled attempts"),
+        (system.workers > 1 || system.own_queues, "more than one worker"),
+        (system.is_lifo, "a LIFO queue"),
+        (system.cancels_queued, "cancelled attempts"),
         (system.lost > 0.0, "lost attempts"),
         (system.failing > 0.0 || system.dead_shard, "errors"),
-        (system.trouble.is_some_and(|fault| fault.speed > 0.0), "a slowdown"),
+        (system.slowdown.is_some_and(|fault| fault.speed > 0.0), "a slowdown"),
     ];
     match unsupported.into_iter().find(|(applies, _)| *applies) {
         Some((_, what)) => Err(format!(

@@ -19,19 +19,19 @@ impl Policy for NeverRetry {
 #[derive(Clone, Copy, Debug)]
 pub struct RetryUpTo {
     /// The maximum number of attempts per request, including the first.
-    pub tries: u32,
+    pub max_attempts: u32,
     /// The maximum backoff before the first retry; zero retries immediately. Each delay is random between zero and the
     /// maximum, which doubles with every attempt.
-    pub pause: Time,
+    pub initial_backoff: Time,
     /// The retries allowed in any 10 s: this percentage of first attempts, rounded up, plus one. 100% or more means no
     /// budget.
     pub budget: Percent,
 }
 
 impl RetryUpTo {
-    /// Retries immediately, up to `tries` attempts per request, with no budget.
-    pub const fn at_once(tries: u32) -> RetryUpTo {
-        RetryUpTo { tries, pause: Time::ZERO, budget: Percent(100.0) }
+    /// Retries immediately, up to `max_attempts` attempts per request, with no budget.
+    pub const fn without_backoff(max_attempts: u32) -> RetryUpTo {
+        RetryUpTo { max_attempts, initial_backoff: Time::ZERO, budget: Percent(100.0) }
     }
 
     /// With a budget, a process may retry while its retries in the last 10 s are fewer than this.
@@ -42,18 +42,18 @@ impl RetryUpTo {
 }
 
 /// The cap on exponential backoff.
-pub const LONGEST_PAUSE: Time = ms(20_000);
+pub const BACKOFF_CAP: Time = ms(20_000);
 
 impl Policy for RetryUpTo {
     fn on_failure(&mut self, observation: &Observation) -> Next {
-        if observation.tries >= self.tries {
+        if observation.tries >= self.max_attempts {
             return Next::GiveUp;
         }
         let allowed = self.allowance(observation.process.first_tries);
         if self.budget.0 < 100.0 && f64::from(observation.process.retries) >= allowed {
             return Next::GiveUp;
         }
-        let limit = (self.pause * (1 << (observation.tries - 1).min(20))).min(LONGEST_PAUSE);
+        let limit = (self.initial_backoff * (1 << (observation.tries - 1).min(20))).min(BACKOFF_CAP);
         Next::Retry(limit.scale(observation.random))
     }
 }
@@ -71,7 +71,7 @@ pub enum Opens {
 #[derive(Clone, Copy, Debug)]
 pub struct Breaker {
     /// The maximum number of attempts per request, including the first.
-    pub tries: u32,
+    pub max_attempts: u32,
     /// The condition for opening. The breaker closes as soon as the condition is no longer true.
     pub opens: Opens,
 }
@@ -89,7 +89,7 @@ impl Policy for Breaker {
     }
 
     fn on_failure(&mut self, observation: &Observation) -> Next {
-        if observation.tries < self.tries {
+        if observation.tries < self.max_attempts {
             Next::Retry(Time::ZERO)
         } else {
             Next::GiveUp
@@ -142,7 +142,7 @@ impl Settings {
     pub(crate) fn apply_to(&self, system: System) -> System {
         System {
             queue: self.queue,
-            time_out: self.time_out.clamp(ms(1), secs(600)),
+            timeout: self.time_out.clamp(ms(1), secs(600)),
             calls: self.calls.clamp(1, 10),
             ..system
         }
@@ -150,6 +150,6 @@ impl Settings {
 
     /// The retry policy that these settings describe.
     pub(crate) fn policy(&self) -> Answer {
-        Box::new(RetryUpTo { tries: self.tries.max(1), pause: Time::ZERO, budget: self.retry_limit })
+        Box::new(RetryUpTo { max_attempts: self.tries.max(1), initial_backoff: Time::ZERO, budget: self.retry_limit })
     }
 }

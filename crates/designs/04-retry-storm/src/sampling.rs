@@ -62,7 +62,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     }
     let budget = (policy == BuiltInPolicy::Budget).then(|| RetryUpTo {
         budget: percent(values.get(&knobs::RETRY_BUDGET)),
-        ..RetryUpTo::at_once(values.get(&knobs::MAX_ATTEMPTS) as u32)
+        ..RetryUpTo::without_backoff(values.get(&knobs::MAX_ATTEMPTS) as u32)
     });
     let frames = (until / STEP.as_secs()) as u64;
     // A response that leaves just before the last frame may yet arrive too late.
@@ -101,7 +101,7 @@ fn check_describable(system: &System, policy: BuiltInPolicy) -> Result<(), Strin
         (system.queue < usize::MAX, "rejected attempts"),
         (system.lost > 0.0, "lost attempts"),
         (system.failing > 0.0 || system.dead_shard, "errors"),
-        (system.trouble.is_some_and(|fault| fault.speed > 0.0), "a slowdown"),
+        (system.slowdown.is_some_and(|fault| fault.speed > 0.0), "a slowdown"),
     ];
     match unsupported.into_iter().find(|(applies, _)| *applies) {
         Some((_, what)) => Err(format!("the samples cannot show {what}; change the settings")),
@@ -110,12 +110,12 @@ fn check_describable(system: &System, policy: BuiltInPolicy) -> Result<(), Strin
 }
 
 fn add_settings(samples: &mut Samples, system: &System) {
-    samples.whole("workers", system.slots as f64);
+    samples.whole("workers", system.workers as f64);
     samples.whole("capacity", system.capacity());
-    samples.whole("timeout_ms", system.time_out.as_ms());
-    samples.tenths("timeout", system.time_out.as_secs());
-    samples.flag("drops", system.withdraw);
-    samples.flag("lifo", system.newest_first);
+    samples.whole("timeout_ms", system.timeout.as_ms());
+    samples.tenths("timeout", system.timeout.as_secs());
+    samples.flag("drops", system.cancels_queued);
+    samples.flag("lifo", system.is_lifo);
 }
 
 /// The attempts in the queue and at the workers: those that have timed out, and the other first attempts and retries.
@@ -156,18 +156,18 @@ fn add_wait(samples: &mut Samples, frame: &Frame<'_>, system: &System) {
         .collect();
     waits.sort();
     let median = waits.get(waits.len() / 2).copied();
-    let (wait, work) = median.map_or((Time::ZERO, Time::ZERO), |wait| (wait, system.work));
+    let (wait, work) = median.map_or((Time::ZERO, Time::ZERO), |wait| (wait, system.service_time));
     samples.whole("wait_ms", wait.as_ms().floor());
     samples.tenths("wait", wait.as_secs());
     samples.whole("work_ms", work.as_ms());
     samples.tenths("work", work.as_secs());
-    samples.flag("expires_in_queue", wait > system.time_out);
-    samples.flag("expires", wait + work > system.time_out);
+    samples.flag("expires_in_queue", wait > system.timeout);
+    samples.flag("expires", wait + work > system.timeout);
 }
 
 fn add_stall(samples: &mut Samples, frame: &Frame<'_>, system: &System) {
     let (from, end) = system
-        .trouble
+        .slowdown
         .map_or((Time::MAX, Time::MAX), |stall| (stall.from, stall.end()));
     let is_over = frame.now >= end;
     let has_dead_work = frame.count(|a| frame.is_queued(a) && frame.is_past(a.timed_out)) > 0;
@@ -176,17 +176,18 @@ fn add_stall(samples: &mut Samples, frame: &Frame<'_>, system: &System) {
     samples.flag("stalled", frame.now >= from && !is_over);
     samples.event("start", true);
     samples.event("stalled", frame.now >= from);
-    samples.event("expiring", frame.now - from > system.time_out + SLICE);
+    samples.event("expiring", frame.now - from > system.timeout + SLICE);
     samples.event("resumed", is_over);
     samples.event("settled", frame.now - end >= SLICE * 2);
     // With the newest first, a worker reaches an attempt that has timed out only when it has no other.
-    samples.event("caught_up", system.newest_first && serves_stale);
-    samples.event("drained", is_over && !has_dead_work && !system.withdraw);
+    samples.event("caught_up", system.is_lifo && serves_stale);
+    samples.event("drained", is_over && !has_dead_work && !system.cancels_queued);
 }
 
 fn add_budget(samples: &mut Samples, frame: &Frame<'_>, system: &System, policy: RetryUpTo) {
     let [first, retries] = frame.sent_in_last(RECENT);
-    let denied = frame.count(|a| frame.is_in_last(RECENT, a.timed_out) && a.number < policy.tries && !a.is_retried);
+    let denied =
+        frame.count(|a| frame.is_in_last(RECENT, a.timed_out) && a.number < policy.max_attempts && !a.is_retried);
     let allowance = policy.allowance(first as u32).ceil();
     samples.whole("budget", policy.budget.0);
     samples.whole("allowance", allowance);

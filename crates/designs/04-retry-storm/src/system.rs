@@ -11,7 +11,7 @@ mod server;
 
 pub use clients::Clients;
 pub(crate) use clients::{MAX_ATTEMPTS, MAX_BACKOFF, RECENT, RecentCounts};
-pub use measure::{AT_ONCE, SLICE, Slice, Totals, WELL, WINDOW, ratio};
+pub use measure::{HEALTHY_SUCCESS_RATE, IMMEDIATE_BACKOFF, SLICE, Slice, Totals, WINDOW, ratio};
 pub use server::Server;
 
 use crate::policy::{Failure, Policy};
@@ -22,7 +22,7 @@ use std::ops::{Deref, DerefMut};
 
 /// A fault: a period in which the dependency's capacity is reduced.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Trouble {
+pub struct Slowdown {
     /// When it begins.
     pub from: Time,
     /// How long it lasts.
@@ -31,9 +31,9 @@ pub struct Trouble {
     pub speed: f64,
 }
 
-impl Trouble {
+impl Slowdown {
     /// The stall in the brief.
-    pub const STALL: Trouble = Trouble { from: secs(10), lasting: secs(10), speed: 0.0 };
+    pub const STALL: Slowdown = Slowdown { from: secs(10), lasting: secs(10), speed: 0.0 };
 
     /// When it ends.
     pub fn end(&self) -> Time {
@@ -41,7 +41,7 @@ impl Trouble {
     }
 
     /// The end of the fault, rounded up to a whole second, because measurements are per second.
-    pub fn over(&self) -> Time {
+    pub fn end_rounded_up(&self) -> Time {
         SLICE * self.end().as_ns().div_ceil(SLICE.as_ns())
     }
 
@@ -70,25 +70,25 @@ pub struct System {
     /// Requests per second across all processes, with Poisson arrivals.
     pub rate: f64,
     /// The timeout for each attempt.
-    pub time_out: Time,
+    pub timeout: Time,
     /// How many times the layer above calls a process for the same request. It has no retry budget.
     pub calls: u32,
     /// How long a user waits. A later response counts as a failure.
-    pub patience: Time,
+    pub user_deadline: Time,
     /// The number of shards. Each request needs one of them.
     pub shards: u32,
     /// Whether each shard has its own workers and queue. Otherwise, all workers share one queue.
     pub own_queues: bool,
     /// The number of workers at the dependency.
-    pub slots: usize,
+    pub workers: usize,
     /// The mean service time, which is exponentially distributed.
-    pub work: Time,
+    pub service_time: Time,
     /// The queue size. Further attempts are rejected.
     pub queue: usize,
     /// Whether the queue is LIFO.
-    pub newest_first: bool,
+    pub is_lifo: bool,
     /// Whether an attempt is removed from the queue when it times out.
-    pub withdraw: bool,
+    pub cancels_queued: bool,
     /// The one-way network latency.
     pub network: Time,
     /// The fraction of attempts that never get a response.
@@ -102,9 +102,9 @@ pub struct System {
     /// Which shard that is.
     pub dead_shard_number: u32,
     /// A stall or slowdown of the whole dependency.
-    pub trouble: Option<Trouble>,
+    pub slowdown: Option<Slowdown>,
     /// The measurement period. Latency is recorded for the requests that arrive in it.
-    pub judged: (Time, Time),
+    pub measured_period: (Time, Time),
     /// No request arrives after this.
     pub end: Time,
     /// How long the run continues after the last user's deadline, so that late retries are counted.
@@ -117,24 +117,24 @@ impl Default for System {
         System {
             processes: 10,
             rate: 400.0,
-            time_out: secs(1),
+            timeout: secs(1),
             calls: 1,
-            patience: secs(10),
+            user_deadline: secs(10),
             shards: 10,
             own_queues: false,
-            slots: 50,
-            work: ms(100),
+            workers: 50,
+            service_time: ms(100),
             queue: usize::MAX,
-            newest_first: false,
-            withdraw: false,
+            is_lifo: false,
+            cancels_queued: false,
             network: us(500),
             lost: 0.0,
             failing: 0.0,
             error_burst: None,
             dead_shard: false,
             dead_shard_number: 0,
-            trouble: None,
-            judged: (Time::ZERO, Time::MAX),
+            slowdown: None,
+            measured_period: (Time::ZERO, Time::MAX),
             end: secs(30),
             follow_up: Time::ZERO,
         }
@@ -144,13 +144,13 @@ impl Default for System {
 impl System {
     /// The dependency's capacity, in attempts/s.
     pub fn capacity(&self) -> f64 {
-        self.slots as f64 / self.work.as_secs()
+        self.workers as f64 / self.service_time.as_secs()
     }
 
     /// When the stall, slowdown or error burst ends, if there is one.
     pub(crate) fn fault_end(&self) -> Option<Time> {
         let burst_end = self.error_burst.map(|(_, end)| end);
-        self.trouble.map(|fault| fault.end()).or(burst_end)
+        self.slowdown.map(|fault| fault.end()).or(burst_end)
     }
 
     /// The fraction of the attempts sent at this time that fail immediately.
@@ -175,16 +175,16 @@ impl System {
 #[derive(Clone, Copy, Debug)]
 pub enum Msg {
     /// An attempt.
-    Ask {
+    Request {
         /// Identifies the attempt.
         key: Key,
         /// Its service time, or `None` if it fails immediately.
         work: Option<Time>,
     },
     /// The response, with the failure if there was one.
-    Back(Key, Option<Failure>),
+    Response(Key, Option<Failure>),
     /// Cancels an attempt that has timed out.
-    Withdraw(Key),
+    Cancel(Key),
 }
 
 sim::nodes! {
@@ -237,8 +237,8 @@ impl SystemRun {
         totals.slices.resize(seconds as usize, Slice::default());
         for server in self.sim.each::<Server>() {
             for (slice, second) in totals.slices.iter_mut().zip(&server.seconds) {
-                slice.served += u64::from(second.served);
-                slice.begun += u64::from(second.begun);
+                slice.completed += u64::from(second.completed);
+                slice.started += u64::from(second.started);
                 slice.waits_us += second.waits.as_us();
             }
         }

@@ -69,22 +69,26 @@ pub(crate) fn system(e: &Evidence) -> &System {
 
 /// The counters for the measurement period.
 pub(crate) fn counts(e: &Evidence) -> Slice {
-    let (from, to) = system(e).judged;
+    let (from, to) = system(e).measured_period;
     e.totals.span(from, to)
 }
 
 /// The counters for the last 10 s of the measurement period, which show whether a problem persists.
 pub(crate) fn final_counts(e: &Evidence) -> Slice {
-    let (_, to) = system(e).judged;
+    let (_, to) = system(e).measured_period;
     e.totals.span(to - secs(10), to)
 }
 
 /// The percentage of completed attempts that were too late for the timeout, or for the user's deadline if it is
 /// shorter.
 pub(crate) fn late_responses(e: &Evidence) -> Percent {
-    let (c, System { patience, time_out, .. }) = (counts(e), system(e));
-    let useful = if patience < time_out { c.succeeded } else { c.useful };
-    Percent::of(ratio(c.served.saturating_sub(useful), c.served.max(1)))
+    let (c, System { user_deadline, timeout, .. }) = (counts(e), system(e));
+    let useful = if user_deadline < timeout {
+        c.succeeded
+    } else {
+        c.goodput
+    };
+    Percent::of(ratio(c.completed.saturating_sub(useful), c.completed.max(1)))
 }
 
 /// The success rate in the measurement period.
@@ -101,27 +105,27 @@ pub(crate) fn retry_rate(e: &Evidence) -> Percent {
 
 /// The most attempts per incoming request in any 5 s window.
 pub(crate) fn peak_amplification(e: &Evidence) -> f64 {
-    let (from, to) = system(e).judged;
-    e.totals.peak_tries(from, to)
+    let (from, to) = system(e).measured_period;
+    e.totals.peak_amplification(from, to)
 }
 
 /// Whether at least half of the retries were immediate.
 pub(crate) fn mostly_immediate(e: &Evidence) -> bool {
     let retries: u64 = e.totals.slices.iter().map(|s| s.retries).sum();
-    2 * e.totals.at_once >= retries
+    2 * e.totals.immediate_retries >= retries
 }
 
 /// The time from the end of the fault until the system is healthy, or `Time::MAX` if it never is.
 fn recovery_time(e: &Evidence) -> Time {
-    let (from, to) = system(e).judged;
+    let (from, to) = system(e).measured_period;
     let fault_end = system(e).fault_end().unwrap_or(from);
-    e.totals.well_after(fault_end, to).unwrap_or(Time::MAX)
+    e.totals.recovery_time(fault_end, to).unwrap_or(Time::MAX)
 }
 
 /// The lab settings for the built-in policy that is closest to the learner's.
 fn closest_built_in(e: &Evidence) -> String {
-    let max_attempts = e.totals.most_tries;
-    let policy = if counts(e).held_back > 0 {
+    let max_attempts = e.totals.most_attempts;
+    let policy = if counts(e).rejected_locally > 0 {
         if e.probes.stops_at_low_failure_rate {
             BuiltInPolicy::CountBreaker
         } else {
@@ -190,7 +194,7 @@ impl Experiment for Measured {
         let policy = || answer().policy;
         let totals = if setup.chosen.is_some() {
             // Settings can't depend on the schedule, but a long timeout could hide its retries beyond the run.
-            let system = System { follow_up: setup.system.time_out, ..setup.system.clone() };
+            let system = System { follow_up: setup.system.timeout, ..setup.system.clone() };
             SystemRun::new(&system, &mut || policy(), seed).finish().totals()
         } else {
             Variation::of(&setup.system, seed).run(&policy, seed)
@@ -216,7 +220,7 @@ impl Experiment for Measured {
             side("no retries", &|| Box::new(NeverRetry)),
         ];
         let period = Period {
-            from: system.judged.0,
+            from: system.measured_period.0,
             all_facts: false,
             caption: format!("Requests in the measurement period, {}", scenario.description),
             success_label: "Success rate in the measurement period",
@@ -289,7 +293,7 @@ pub(crate) static LATENCY_P99: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "what are the slowest 1% of requests waiting for, and what determines how long they wait?",
     },
-    measure: |e| e.totals.users.quantile(0.99),
+    measure: |e| e.totals.latencies.quantile(0.99),
     to_number: Time::as_ms,
     unit: "ms",
     format: |value, _| format_time(value),
@@ -349,7 +353,7 @@ pub(crate) static HEALTHY_REQUESTS_REJECTED: Metric<Measured, Percent> = Metric 
         success_share: false,
         ask: "which of the requests you rejected would have succeeded?",
     },
-    measure: |e| Percent::of(ratio(counts(e).good_held_back, counts(e).good)),
+    measure: |e| Percent::of(ratio(counts(e).healthy_rejected_locally, counts(e).to_healthy_shards)),
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
@@ -366,9 +370,9 @@ pub(crate) static REJECTED_AFTER_WARM_UP: Metric<Measured, Percent> = Metric {
         ..HEALTHY_REQUESTS_REJECTED.objective
     },
     measure: |e| {
-        let (from, to) = system(e).judged;
+        let (from, to) = system(e).measured_period;
         let c = e.totals.span(from + WARM_UP, to);
-        Percent::of(ratio(c.held_back, c.requests))
+        Percent::of(ratio(c.rejected_locally, c.requests))
     },
     format: |value, limit| distinct_from_limit(value, limit, |p| format!("{:.2}%", p.0), 4),
     phrase: "of requests after the first 5 s were rejected locally",
@@ -399,8 +403,8 @@ pub(crate) static WORST_WINDOW: Metric<Measured, Percent> = Metric {
         ask: "what does your policy do differently during that part of the run?",
     },
     measure: |e| {
-        let (from, to) = system(e).judged;
-        Percent::of(e.totals.worst_success(from, to))
+        let (from, to) = system(e).measured_period;
+        Percent::of(e.totals.worst_success_rate(from, to))
     },
     phrase: "of requests succeeded in the worst 5 s window",
     ..SUCCESS_RATE
@@ -454,7 +458,7 @@ impl Trial {
     pub fn success_rate(self, bound: Bound<Percent>) -> Self {
         let only_loses_attempts = self.0.satisfies(|e| {
             let system = system(e);
-            system.trouble.is_none() && system.failing == 0.0 && !system.dead_shard
+            system.slowdown.is_none() && system.failing == 0.0 && !system.dead_shard
         });
         let metric = if only_loses_attempts {
             &SUCCESS_RATE_AS_PERFORMANCE

@@ -1,7 +1,7 @@
 //! Varies what the brief leaves open, so that a policy can't rely on when a fault starts or which shard is down.
 
 use crate::policy::Answer;
-use crate::system::{System, SystemRun, Totals, Trouble};
+use crate::system::{Slowdown, System, SystemRun, Totals};
 use sim::{Stream, secs};
 
 /// A random stream that the simulation doesn't use.
@@ -26,11 +26,11 @@ impl Variation {
         let postpone = |(from, to)| (from + secs(delay), to + secs(delay));
         let system = System {
             dead_shard_number,
-            trouble: scenario
-                .trouble
-                .map(|fault| Trouble { from: fault.from + secs(delay), ..fault }),
+            slowdown: scenario
+                .slowdown
+                .map(|fault| Slowdown { from: fault.from + secs(delay), ..fault }),
             error_burst: scenario.error_burst.map(postpone),
-            judged: postpone(scenario.judged),
+            measured_period: postpone(scenario.measured_period),
             end: scenario.end + secs(delay),
             ..scenario.clone()
         };

@@ -3,7 +3,7 @@
 use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::lab::system_with;
-use crate::rules::OneForAll;
+use crate::rules::Coalescing;
 use crate::system::{System, SystemRun, Totals};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
@@ -204,28 +204,32 @@ impl AttackOutcome for Outcome {
 }
 
 fn system_under(attack: &Attack) -> System {
-    let Attack { requests_per_second: rate, lifetime, emptied } = *attack;
+    let Attack { requests_per_second: rate, lifetime: ttl, emptied: cold_nodes } = *attack;
     let system = system_with("");
-    System { rate, lifetime, emptied, end: system.at + SETTLING_TIME + MEASURED, ..system }
+    System { rate, ttl, cold_nodes, end: system.fault_start + SETTLING_TIME + MEASURED, ..system }
 }
 
 /// Both policies, with their names in a replay.
-const POLICIES: [(&str, OneForAll); 2] = [
-    ("no limit", OneForAll::LEASE),
-    ("limit of 50 queries", OneForAll { most: 50, ..OneForAll::LEASE }),
+const POLICIES: [(&str, Coalescing); 2] = [
+    ("no limit", Coalescing::LEASE),
+    (
+        "limit of 50 queries",
+        Coalescing { max_in_flight: 50, ..Coalescing::LEASE },
+    ),
 ];
 
 fn measure(attack: &Attack) -> [PolicyResult; 2] {
     let system = system_under(attack);
     POLICIES.map(|(_, policy)| {
-        let success_rate = |totals: &Totals| Percent::of(totals.served(system.at + SETTLING_TIME, system.end));
+        let success_rate =
+            |totals: &Totals| Percent::of(totals.success_rate(system.fault_start + SETTLING_TIME, system.end));
         let mut unhealthy_runs = 0;
         let totals = pool_runs(RUNS, |seed| {
             let run = SystemRun::new(&system, Box::new(policy), seed).finish().totals();
             unhealthy_runs += u64::from(success_rate(&run) < UP);
             run
         });
-        let queries = totals.span(system.at + SETTLING_TIME, system.end).queries as f64 / RUNS as f64;
+        let queries = totals.span(system.fault_start + SETTLING_TIME, system.end).queries as f64 / RUNS as f64;
         PolicyResult {
             success_rate: success_rate(&totals),
             unhealthy_runs,

@@ -216,7 +216,7 @@ pub fn herd(f: Herd) -> Formula {
         ])
         .conclude(move || {
             let shop = System::default();
-            let queries = f(HOTTEST_KEY_RATE, shop.work);
+            let queries = f(HOTTEST_KEY_RATE, shop.service_time);
             format!(
                 "By your formula, each change to the shop's hottest key causes {} when one would do. At {} changes a \
              second, that key alone would use the database's full capacity.",

@@ -50,7 +50,7 @@ impl Comparison for Pair {
                     "served",
                     "The percentage of each second's requests that succeeded within the timeout.",
                     self.over_time(served, ("success rate", "%"), totals, |s| {
-                        100.0 * ratio(s.served, s.requests)
+                        100.0 * ratio(s.succeeded, s.requests)
                     })
                     .range(0.0, 110.0),
                 ),
@@ -86,22 +86,22 @@ impl Pair {
     }
 
     fn has_fault(&self) -> bool {
-        self.system.emptied > 0 || self.system.away > Time::ZERO || self.system.changes > 0.0
+        self.system.cold_nodes > 0 || self.system.outage > Time::ZERO || self.system.change_rate > 0.0
     }
 
     fn summary(&self, totals: &[Totals; 2]) -> String {
-        if self.completed_until() < self.system.at + secs(5) {
+        if self.completed_until() < self.system.fault_start + secs(5) {
             return "The measurement period has not started yet.".into();
         }
         join_summaries(self.summaries(totals))
     }
 
     fn summaries(&self, totals: &[Totals; 2]) -> [String; 2] {
-        let (from, until) = (self.system.at, self.completed_until());
+        let (from, until) = (self.system.fault_start, self.completed_until());
         [0, 1].map(|i| {
             let (t, name) = (&totals[i], self.sides[i].name);
             let format_seconds = |time: Time| number(time.as_secs(), 0, "s");
-            let recovery = match t.well_after(from, until) {
+            let recovery = match t.recovery_time(from, until) {
                 _ if !self.has_fault() => String::new(),
                 Some(Time::ZERO) => "there was no noticeable dip, and ".into(),
                 Some(recovery) => format!("the success rate recovered in {}, and ", format_seconds(recovery)),
@@ -111,7 +111,7 @@ impl Pair {
                 ),
             };
             let all = t.span(from, until);
-            let stale = 100.0 * ratio(all.old, all.served);
+            let stale = 100.0 * ratio(all.stale, all.succeeded);
             let stale = if stale >= 0.5 {
                 format!(
                     " ({} of those responses were more than 10 s stale)",
@@ -120,25 +120,25 @@ impl Pair {
             } else {
                 String::new()
             };
-            let served = number(100.0 * t.served(from, until), 1, "%");
+            let served = number(100.0 * t.success_rate(from, until), 1, "%");
             format!("With “{name}”, {recovery}{served} of requests succeeded{stale}.")
         })
     }
 
     fn facts(&self, totals: &[Totals; 2]) -> Vec<Fact> {
         let mut facts = Vec::new();
-        let (from, until) = (self.system.at, self.completed_until());
+        let (from, until) = (self.system.fault_start, self.completed_until());
         for (i, t) in totals.iter().enumerate() {
             let column = Column::new(i, self.sides[i].name);
             let Column { key, name, .. } = column;
             let all = t.span(from, until);
             let seconds = (until - from).as_secs().max(1.0);
-            let recovery = t.well_after(from, until);
+            let recovery = t.recovery_time(from, until);
 
             let fact = Fact::new(
                 "served",
                 "Success rate excluding the first 10 s",
-                100.0 * t.served(from, until),
+                100.0 * t.success_rate(from, until),
                 "%",
                 1,
             );
@@ -174,7 +174,7 @@ impl Pair {
             let fact = Fact::new(
                 "alike",
                 "Peak number of queries in flight for one key",
-                f64::from(t.most_alike),
+                f64::from(t.peak_in_flight_per_key),
                 "",
                 0,
             );
@@ -187,7 +187,7 @@ impl Pair {
             let fact = Fact::new(
                 "p99",
                 "p99 latency of successful requests",
-                t.users.quantile(0.99).as_ms(),
+                t.latencies.quantile(0.99).as_ms(),
                 "ms",
                 0,
             );
@@ -229,16 +229,16 @@ impl Pair {
             let points = t.slices.iter().take(seconds).enumerate();
             figure = figure.line(side.name, points.map(|(i, s)| (i as f64 + 0.5, of(s))));
         }
-        let at = self.system.at.as_secs();
-        match self.system.away.as_secs() {
+        let at = self.system.fault_start.as_secs();
+        match self.system.outage.as_secs() {
             away if away > 0.0 => figure.shade(at, at + away, "database down"),
-            _ if self.system.emptied > 0 => figure.shade(at, at + 1.0, "cold restart"),
+            _ if self.system.cold_nodes > 0 => figure.shade(at, at + 1.0, "cold restart"),
             _ => figure,
         }
     }
 
     fn table(&self, totals: &[Totals; 2]) -> Table {
-        let (from, until) = (self.system.at, self.completed_until());
+        let (from, until) = (self.system.fault_start, self.completed_until());
         let count = |f: fn(&Slice) -> u64| move |t: &Totals| number(f(&t.span(from, until)) as f64, 0, "");
         results_table(
             "Totals, excluding the first 10 s",
@@ -246,12 +246,12 @@ impl Pair {
             totals,
             &[
                 ("requests", &count(|s| s.requests)),
-                ("success rate", &|t| number(100.0 * t.served(from, until), 1, "%")),
-                ("responses more than 10 s stale", &count(|s| s.old)),
+                ("success rate", &|t| number(100.0 * t.success_rate(from, until), 1, "%")),
+                ("responses more than 10 s stale", &count(|s| s.stale)),
                 ("cache misses", &count(|s| s.missed)),
                 ("database queries", &count(|s| s.queries)),
                 ("p99 latency of successful requests", &|t| {
-                    number(t.users.quantile(0.99).as_ms(), 0, "ms")
+                    number(t.latencies.quantile(0.99).as_ms(), 0, "ms")
                 }),
             ],
         )

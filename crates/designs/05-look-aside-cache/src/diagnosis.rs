@@ -19,7 +19,7 @@ pub(crate) fn per_run(count: u64, totals: &Totals) -> String {
 
 /// Reports what the policy sent to the database, and what became of the requests that missed.
 pub(crate) fn summary(system: &System, totals: &Totals, probes: &Probes) -> String {
-    let counts = totals.span(system.judged.0, system.judged.1);
+    let counts = totals.span(system.measured_period.0, system.measured_period.1);
     let mut shares = Vec::new();
     let mut report = |count, total, what: &str| {
         let share = ratio(count, total);
@@ -51,7 +51,7 @@ pub(crate) fn summary(system: &System, totals: &Totals, probes: &Probes) -> Stri
         "misses waited when no query for their key was in flight",
     );
     report(counts.deleted, missed, "misses led to the entry being deleted");
-    report(counts.old, missed, "misses were served an entry more than 10 s stale");
+    report(counts.stale, missed, "misses were served an entry more than 10 s stale");
     shares.sort_by(|a, b| b.0.total_cmp(&a.0));
 
     let mut parts = Vec::new();
@@ -74,9 +74,9 @@ pub(crate) fn summary(system: &System, totals: &Totals, probes: &Probes) -> Stri
 
 /// A question about the main reason why requests failed, if the runs show one.
 pub(crate) fn failure_question(system: &System, totals: &Totals) -> Option<&'static str> {
-    let counts = totals.span(system.judged.0, system.judged.1);
-    let could_complete = system.capacity() * (system.judged.1 - system.judged.0).as_secs();
-    let explains_failures = |count: u64| 2 * count > counts.requests - counts.served;
+    let counts = totals.span(system.measured_period.0, system.measured_period.1);
+    let could_complete = system.capacity() * (system.measured_period.1 - system.measured_period.0).as_secs();
+    let explains_failures = |count: u64| 2 * count > counts.requests - counts.succeeded;
     if ratio(counts.timeouts, counts.queries) > 0.1 {
         Some("how long does the last query you admit wait for its result, compared with the timeout?")
     } else if explains_failures(counts.failed_with_entry) {
@@ -85,7 +85,7 @@ pub(crate) fn failure_question(system: &System, totals: &Totals) -> Option<&'sta
         Some("how many of your queries fetch a key that is already on its way?")
     } else if explains_failures(counts.waited_without_query) {
         Some("when a request waits, which query is it waiting for?")
-    } else if explains_failures(counts.rejected) && totals.peak_in_flight <= 2 * system.slots {
+    } else if explains_failures(counts.rejected) && totals.peak_in_flight <= 2 * system.concurrency {
         Some("if you admitted more queries, how long would they wait at the database, compared with the timeout?")
     } else if explains_failures(counts.rejected) && ratio(counts.queries, totals.runs) < 0.5 * could_complete {
         Some("while your policy was rejecting requests, how much of the database's capacity was idle?")
@@ -99,10 +99,12 @@ pub(crate) fn failure_question(system: &System, totals: &Totals) -> Option<&'sta
 /// The series to compare with a passing policy's. The number in flight is left out, because it reveals the limit.
 pub(crate) fn series(system: &System, totals: &Totals) -> Vec<Series> {
     // The success rate is much noisier while cold nodes refill.
-    let success_margin = if system.emptied > 0 { 3.0 } else { 0.4 };
+    let success_margin = if system.cold_nodes > 0 { 3.0 } else { 0.4 };
     let share = |name, worse, of: fn(Slice) -> f64| {
         let signal = Signal { name, unit: "%", decimals: 1, worse };
-        signal.over_time(system.judged, WINDOW, |from, to| 100.0 * of(totals.span(from, to)))
+        signal.over_time(system.measured_period, WINDOW, |from, to| {
+            100.0 * of(totals.span(from, to))
+        })
     };
     vec![
         share("the share of queries that were duplicates", Worse::HigherBy(5.0), |s| {
@@ -120,11 +122,11 @@ pub(crate) fn series(system: &System, totals: &Totals) -> Vec<Series> {
         })
         .explaining(&["success_rate", "recovery_time", "success_after_outage", "queries"]),
         share("the success rate", Worse::LowerBy(success_margin), |s| {
-            ratio(s.served, s.requests)
+            ratio(s.succeeded, s.requests)
         })
         .explaining(&["success_rate", "recovery_time", "success_after_outage"]),
         share("the share of responses that were stale", Worse::HigherBy(1.0), |s| {
-            ratio(s.old, s.requests)
+            ratio(s.stale, s.requests)
         })
         .explaining(&["stale_responses", "stale_after_outage"]),
     ]

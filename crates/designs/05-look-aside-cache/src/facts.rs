@@ -2,7 +2,7 @@
 
 use crate::lab::{LAB, system_with};
 use crate::policy::OnError;
-use crate::rules::EachMiss;
+use crate::rules::NoCoalescing;
 use crate::trial::pooled;
 use design_kit::lab::{Fact, worksheet_answers};
 use sim::secs;
@@ -13,8 +13,8 @@ const RUNS: u64 = 40;
 /// Queries in the first second after one node restarts cold, with no coalescing.
 fn first_second() -> Fact {
     let system = system_with("emptied=1 run_lasts=20");
-    let totals = pooled(&system, RUNS, &|| Box::new(EachMiss { after: OnError::GiveUp }));
-    let queries = totals.span(system.at, system.at + secs(1)).queries as f64 / RUNS as f64;
+    let totals = pooled(&system, RUNS, &|| Box::new(NoCoalescing { after: OnError::GiveUp }));
+    let queries = totals.span(system.fault_start, system.fault_start + secs(1)).queries as f64 / RUNS as f64;
     let label = "Queries in the first second after one node restarts cold, with no coalescing (mean of 40 runs)";
     Fact::new("first_second", label, queries, "", 0)
 }

@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
 use crate::policy::{Answer, OnError};
-use crate::rules::{EachMiss, OneForAll};
+use crate::rules::{Coalescing, NoCoalescing};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, KnobValues, NumberKnob, SwitchKnob};
 
 /// The policies that the lab can compare.
@@ -17,12 +17,12 @@ impl BuiltInPolicy {
     /// Creates the policy, configured by the knobs that apply to it.
     pub(crate) fn build(self, values: &KnobValues) -> Answer {
         match self {
-            Self::NoCoalescing => Box::new(EachMiss { after: OnError::GiveUp }),
-            Self::Coalescing => Box::new(OneForAll::LEASE),
+            Self::NoCoalescing => Box::new(NoCoalescing { after: OnError::GiveUp }),
+            Self::Coalescing => Box::new(Coalescing::LEASE),
             Self::CoalescingWithLimit => {
-                Box::new(OneForAll { most: values.get(&QUERY_LIMIT) as u32, ..OneForAll::LEASE })
+                Box::new(Coalescing { max_in_flight: values.get(&QUERY_LIMIT) as u32, ..Coalescing::LEASE })
             }
-            Self::DeleteOnError => Box::new(EachMiss { after: OnError::Delete }),
+            Self::DeleteOnError => Box::new(NoCoalescing { after: OnError::Delete }),
         }
     }
 }

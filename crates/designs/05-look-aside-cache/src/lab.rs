@@ -39,16 +39,16 @@ pub(crate) fn system(values: &KnobValues) -> System {
     let end = secs(values.get(&knobs::RUN_LENGTH) as u64);
     System {
         rate: values.get(&knobs::REQUEST_RATE),
-        values: values.get(&knobs::KEYS) as u32,
+        keys: values.get(&knobs::KEYS) as u32,
         nodes: values.get(&knobs::CACHE_NODES) as u32,
-        emptied: values.get(&knobs::COLD_NODES) as u32,
-        lifetime: secs(values.get(&knobs::TTL) as u64),
-        slots: values.get(&knobs::DATABASE_CONCURRENCY) as usize,
-        patience: ms(values.get(&knobs::TIMEOUT) as u64),
-        late_stored: values.get(&knobs::CACHE_LATE_RESULTS),
-        changes: values.get(&knobs::HOT_KEY_UPDATES),
-        away: secs(values.get(&knobs::OUTAGE_DURATION) as u64),
-        judged: (FAULT_START, end),
+        cold_nodes: values.get(&knobs::COLD_NODES) as u32,
+        ttl: secs(values.get(&knobs::TTL) as u64),
+        concurrency: values.get(&knobs::DATABASE_CONCURRENCY) as usize,
+        timeout: ms(values.get(&knobs::TIMEOUT) as u64),
+        stores_late_results: values.get(&knobs::CACHE_LATE_RESULTS),
+        change_rate: values.get(&knobs::HOT_KEY_UPDATES),
+        outage: secs(values.get(&knobs::OUTAGE_DURATION) as u64),
+        measured_period: (FAULT_START, end),
         end,
         ..System::default()
     }

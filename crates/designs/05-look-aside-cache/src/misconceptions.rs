@@ -31,7 +31,7 @@ fn describe_overload(e: &Evidence) -> String {
 /// Whether cold nodes overloaded the database despite request coalescing.
 fn cold_without_a_limit(e: &Evidence, unmet: &Objective) -> bool {
     is_about_availability(unmet)
-        && e.scenario.system.emptied > 0
+        && e.scenario.system.cold_nodes > 0
         && duplicate_queries(e).0 < 5.0
         && e.probes.no_limit
         && overloaded(e)
@@ -41,17 +41,17 @@ fn cold_without_a_limit(e: &Evidence, unmet: &Objective) -> bool {
 fn stampeded(e: &Evidence, unmet: &Objective) -> bool {
     let duplicates_are_the_excess = *unmet == QUERIES && duplicate_queries(e).0 > 20.0;
     e.probes.duplicates_queries
-        && e.scenario.system.changes > 0.0
+        && e.scenario.system.change_rate > 0.0
         && (*unmet == DUPLICATE_QUERIES || duplicates_are_the_excess)
 }
 
 fn has_outage(e: &Evidence) -> bool {
-    e.scenario.system.away > Time::ZERO
+    e.scenario.system.outage > Time::ZERO
 }
 
 /// Whether `count` is large enough to account for most of the requests that failed in an outage.
 fn explains_outage_failures(e: &Evidence, unmet: &Objective, count: u64) -> bool {
-    has_outage(e) && *unmet == SUCCESS_RATE && 2 * count > counts(e).requests - counts(e).served
+    has_outage(e) && *unmet == SUCCESS_RATE && 2 * count > counts(e).requests - counts(e).succeeded
 }
 
 /// Whether most of the queries in a run with an outage were immediate retries.
@@ -92,7 +92,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "{} of queries were for a key that was already being fetched, with up to {} in flight for one key",
                 percentage(duplicate_queries(e)),
-                e.totals.most_alike
+                e.totals.peak_in_flight_per_key
             )
         },
         ask: "how many requests for the hottest key arrive while one query for it is in flight?",
@@ -143,7 +143,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         key: "what_fails_is_gone",
         signature: |e, unmet| {
             has_outage(e)
-                && e.scenario.system.emptied == 0
+                && e.scenario.system.cold_nodes == 0
                 && *unmet == SUCCESS_RATE
                 && counts(e).deleted > 0
                 && e.probes.after_error == Some(OnError::Delete)
@@ -162,7 +162,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "nothing_to_lose_by_retrying",
         signature: |e, unmet| {
-            e.scenario.system.emptied > 0 && retry_storm(e, unmet) && e.probes.after_error != Some(OnError::Retry)
+            e.scenario.system.cold_nodes > 0 && retry_storm(e, unmet) && e.probes.after_error != Some(OnError::Retry)
         },
         assumes: "a retry does no harm when there is no stale entry to serve",
         instead: describe_retries,
@@ -182,7 +182,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             let gives_up = e.probes.after_error == Some(OnError::GiveUp) && counts(e).queries > 0;
             let count = counts(e).failed_with_entry + counts(e).waited_without_query;
             // A cold cache has no stale entries to serve.
-            let is_warm = e.scenario.system.emptied == 0;
+            let is_warm = e.scenario.system.cold_nodes == 0;
             gives_up && is_warm && !e.probes.always_queries() && explains_outage_failures(e, unmet, count)
         },
         assumes: "an error is better than a stale response",

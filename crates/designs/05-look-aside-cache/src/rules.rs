@@ -3,14 +3,14 @@
 use crate::policy::{Observation, OnError, OnMiss, Policy};
 use sim::{Time, secs};
 
-/// No coalescing: every miss sends its own query.
+/// Every miss sends its own query.
 #[derive(Clone, Copy, Debug)]
-pub struct EachMiss {
+pub struct NoCoalescing {
     /// What to do when a query fails.
     pub after: OnError,
 }
 
-impl Policy for EachMiss {
+impl Policy for NoCoalescing {
     fn on_miss(&mut self, _: &Observation) -> OnMiss {
         OnMiss::Fetch
     }
@@ -23,23 +23,23 @@ impl Policy for EachMiss {
 /// Request coalescing, which memcached calls a lease: one request queries for a key, and the others wait for its
 /// result. A request is rejected if its query would exceed the limit on queries in flight.
 #[derive(Clone, Copy, Debug)]
-pub struct OneForAll {
+pub struct Coalescing {
     /// How long to wait for a result before another query for the same key is allowed.
-    pub again: Time,
+    pub requery_after: Time,
     /// The limit on queries in flight, across all keys.
-    pub most: u32,
+    pub max_in_flight: u32,
 }
 
-impl OneForAll {
+impl Coalescing {
     /// The published policy: one query per key every 10 s, and no overall limit.
-    pub const LEASE: OneForAll = OneForAll { again: secs(10), most: u32::MAX };
+    pub const LEASE: Coalescing = Coalescing { requery_after: secs(10), max_in_flight: u32::MAX };
 }
 
-impl Policy for OneForAll {
+impl Policy for Coalescing {
     fn on_miss(&mut self, observation: &Observation) -> OnMiss {
-        if observation.asked < self.again {
+        if observation.asked < self.requery_after {
             OnMiss::Wait
-        } else if observation.queries < self.most {
+        } else if observation.queries < self.max_in_flight {
             OnMiss::Fetch
         } else {
             OnMiss::Reject

@@ -37,7 +37,7 @@ impl Frame {
         Frame {
             at,
             counts,
-            failed: counts.requests - counts.served - caches.waiting_requests(at),
+            failed: counts.requests - counts.succeeded - caches.waiting_requests(at),
             discarded: caches.discarded,
             in_flight: caches.queries_in_flight(),
             hit_rates: caches.hit_rates(at),
@@ -65,7 +65,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
             "the run ends too soon to record second {until}; raise run_lasts"
         ));
     }
-    if system.late_stored || system.away > Time::ZERO {
+    if system.stores_late_results || system.outage > Time::ZERO {
         return Err("the samples describe only results that are in time or discarded; remove late and away".into());
     }
     let policy = values.get(&knobs::POLICY);
@@ -88,7 +88,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
             ..second
         };
         results += second.refills + second.late;
-        let queued = (now.counts.queries - results).saturating_sub(system.slots as u64);
+        let queued = (now.counts.queries - results).saturating_sub(system.concurrency as u64);
         samples.frame(now.at.as_secs());
         add_settings(&mut samples, &system, now.at, limit);
         add_state(&mut samples, &system, now, queued);
@@ -109,10 +109,17 @@ fn note(seconds: &mut Vec<Second>, at: Time, entry: &Entry) {
 
 fn add_settings(samples: &mut Samples, system: &System, at: Time, limit: Option<f64>) {
     samples.whole("nodes", system.nodes.into());
-    samples.whole("restarted", if at >= system.at { system.emptied.into() } else { 0.0 });
+    samples.whole(
+        "restarted",
+        if at >= system.fault_start {
+            system.cold_nodes.into()
+        } else {
+            0.0
+        },
+    );
     samples.whole("limit", limit.unwrap_or_default());
     samples.whole("capacity", system.capacity());
-    samples.tenths("timeout", system.patience.as_secs());
+    samples.tenths("timeout", system.timeout.as_secs());
 }
 
 fn add_state(samples: &mut Samples, system: &System, now: &Frame, queued: u64) {
@@ -124,7 +131,7 @@ fn add_state(samples: &mut Samples, system: &System, now: &Frame, queued: u64) {
     samples.whole("abandoned", (queued - awaited) as f64);
     let wait = queued as f64 / system.capacity();
     samples.tenths("wait", wait);
-    samples.flag("wait_too_long", wait > system.patience.as_secs());
+    samples.flag("wait_too_long", wait > system.timeout.as_secs());
 }
 
 fn add_rates(samples: &mut Samples, before: &Frame, now: &Frame, second: Second) {
@@ -143,13 +150,13 @@ fn add_rates(samples: &mut Samples, before: &Frame, now: &Frame, second: Second)
 }
 
 fn add_events(samples: &mut Samples, system: &System, now: &Frame, second: Second, queued: u64) {
-    let is_after_restart = now.at > system.at;
+    let is_after_restart = now.at > system.fault_start;
     let is_late = second.late > second.refills;
-    let mut warm_nodes = now.hit_rates.iter().rev().skip(system.emptied as usize);
+    let mut warm_nodes = now.hit_rates.iter().rev().skip(system.cold_nodes as usize);
     let is_comfortable = !is_late && (second.misses as f64) < COMFORTABLE_LOAD * system.capacity();
     samples.event("start", true);
-    samples.event("restarted", system.emptied > 0 && now.at >= system.at);
-    samples.event("backlog", queued > system.slots as u64);
+    samples.event("restarted", system.cold_nodes > 0 && now.at >= system.fault_start);
+    samples.event("backlog", queued > system.concurrency as u64);
     samples.event(
         "shedding",
         is_after_restart && ratio(second.rejected, second.misses) > SHEDDING,

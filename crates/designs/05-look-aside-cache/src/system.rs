@@ -26,33 +26,33 @@ pub struct System {
     /// Requests per second.
     pub rate: f64,
     /// The number of keys. Popularity follows Zipf's law: the kth key gets 1/k of the first key's traffic.
-    pub values: u32,
+    pub keys: u32,
     /// The number of cache nodes.
     pub nodes: u32,
     /// How many nodes restart cold.
-    pub emptied: u32,
+    pub cold_nodes: u32,
     /// When the fault starts.
-    pub at: Time,
+    pub fault_start: Time,
     /// The TTL of a cache entry.
-    pub lifetime: Time,
+    pub ttl: Time,
     /// How many queries the database runs concurrently.
-    pub slots: usize,
+    pub concurrency: usize,
     /// The mean service time of a query.
-    pub work: Time,
+    pub service_time: Time,
     /// The one-way network latency to the database.
     pub network: Time,
     /// The timeout, for both users and web servers.
-    pub patience: Time,
+    pub timeout: Time,
     /// Whether a result that arrives after the timeout is still cached.
-    pub late_stored: bool,
+    pub stores_late_results: bool,
     /// How many times per second the ten hottest keys change. Each change makes their entries stale.
-    pub changes: f64,
+    pub change_rate: f64,
     /// Whether each hot key changes at its own random times, instead of all ten changing together at fixed intervals.
     pub independent_changes: bool,
-    /// How long the database returns only errors, starting at `at`.
-    pub away: Time,
+    /// How long the database returns only errors, starting at `fault_start`.
+    pub outage: Time,
     /// The measurement period.
-    pub judged: (Time, Time),
+    pub measured_period: (Time, Time),
     /// No request arrives after this.
     pub end: Time,
 }
@@ -62,20 +62,20 @@ impl Default for System {
     fn default() -> Self {
         System {
             rate: 2_000.0,
-            values: 20_000,
+            keys: 20_000,
             nodes: 20,
-            emptied: 0,
-            at: FAULT_START,
-            lifetime: secs(600),
-            slots: 10,
-            work: ms(100),
+            cold_nodes: 0,
+            fault_start: FAULT_START,
+            ttl: secs(600),
+            concurrency: 10,
+            service_time: ms(100),
             network: us(500),
-            patience: secs(1),
-            late_stored: false,
-            changes: 0.0,
+            timeout: secs(1),
+            stores_late_results: false,
+            change_rate: 0.0,
             independent_changes: false,
-            away: Time::ZERO,
-            judged: (FAULT_START, secs(100)),
+            outage: Time::ZERO,
+            measured_period: (FAULT_START, secs(100)),
             end: secs(100),
         }
     }
@@ -84,7 +84,7 @@ impl Default for System {
 impl System {
     /// The database's capacity, in queries/s.
     pub fn capacity(&self) -> f64 {
-        self.slots as f64 / self.work.as_secs()
+        self.concurrency as f64 / self.service_time.as_secs()
     }
 }
 
@@ -94,7 +94,7 @@ pub enum Msg {
     /// A query for a key.
     Query(Key, u32),
     /// The query's result.
-    Answer(Key, u32),
+    Response(Key, u32),
     /// An error.
     Error(Key),
 }

@@ -9,7 +9,7 @@ use crate::diagnosis;
 use crate::knobs::{BuiltInPolicy, POLICY};
 use crate::policy::Answer;
 use crate::probes::Probes;
-use crate::rules::OneForAll;
+use crate::rules::Coalescing;
 use crate::system::{Slice, System, SystemRun, Totals, ratio};
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
@@ -45,18 +45,18 @@ impl Merge for Measured {
 
 /// The counters for the measurement period.
 pub(crate) fn counts(e: &Evidence) -> Slice {
-    let (from, to) = e.scenario.system.judged;
+    let (from, to) = e.scenario.system.measured_period;
     e.totals.span(from, to)
 }
 
 /// The success rate in the measurement period.
 pub(crate) fn success_rate(e: &Evidence) -> Percent {
-    Percent::of(ratio(counts(e).served, counts(e).requests))
+    Percent::of(ratio(counts(e).succeeded, counts(e).requests))
 }
 
 /// The percentage of requests that got a response more than 10 s stale.
 pub(crate) fn stale_responses(e: &Evidence) -> Percent {
-    Percent::of(ratio(counts(e).old, counts(e).requests))
+    Percent::of(ratio(counts(e).stale, counts(e).requests))
 }
 
 /// The time that a policy has to resume querying once an outage is over.
@@ -64,20 +64,20 @@ pub(crate) const RESUME_WITHIN: Time = secs(10);
 
 /// The counters from [`RESUME_WITHIN`] after the database's outage until the end of the run.
 pub(crate) fn counts_after_outage(e: &Evidence) -> Slice {
-    let System { at, away, end, .. } = e.scenario.system;
-    e.totals.span(at + away + RESUME_WITHIN, end)
+    let System { fault_start, outage, end, .. } = e.scenario.system;
+    e.totals.span(fault_start + outage + RESUME_WITHIN, end)
 }
 
 /// The percentage of requests that got a response more than 10 s stale, once the outage was over.
 fn stale_after_outage(e: &Evidence) -> Percent {
     let after = counts_after_outage(e);
-    Percent::of(ratio(after.old, after.requests))
+    Percent::of(ratio(after.stale, after.requests))
 }
 
 /// The success rate once the outage was over.
 fn success_after_outage(e: &Evidence) -> Percent {
     let after = counts_after_outage(e);
-    Percent::of(ratio(after.served, after.requests))
+    Percent::of(ratio(after.succeeded, after.requests))
 }
 
 /// The percentage of queries that were sent while another for the same key was in flight.
@@ -97,15 +97,15 @@ pub(crate) fn queries_per_100(e: &Evidence) -> f64 {
 
 /// The query rate as a multiple of the database's capacity.
 pub(crate) fn database_load(e: &Evidence) -> f64 {
-    let (from, to) = e.scenario.system.judged;
+    let (from, to) = e.scenario.system.measured_period;
     let runs = e.totals.runs.max(1) as f64;
     counts(e).queries as f64 / runs / (to - from).as_secs() / e.scenario.system.capacity()
 }
 
 /// The time until the success rate is back at 99%, or `Time::MAX` if it never is.
 pub(crate) fn recovery_time(e: &Evidence) -> Time {
-    let (from, to) = e.scenario.system.judged;
-    e.totals.well_after(from, to).unwrap_or(Time::MAX)
+    let (from, to) = e.scenario.system.measured_period;
+    e.totals.recovery_time(from, to).unwrap_or(Time::MAX)
 }
 
 /// Runs a system with each of `runs` seeds and pools the results.
@@ -138,7 +138,7 @@ impl Experiment for Measured {
         let side = |name, policy| Side { name, run: SystemRun::new(system, policy, seed) };
         let sides = [
             side("your policy", answer()),
-            side("coalescing only", Box::new(OneForAll::LEASE)),
+            side("coalescing only", Box::new(Coalescing::LEASE)),
         ];
         Pair::new(sides, system.clone()).into_replay()
     }

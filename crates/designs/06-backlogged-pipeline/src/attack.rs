@@ -85,7 +85,7 @@ impl AttackOutcome for Outcome {
     }
 
     fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
-        if !self.baseline.iter().all(|in_time| *in_time >= TARGET_MET) {
+        if !self.baseline.iter().all(|on_time| *on_time >= TARGET_MET) {
             let observed = "even without an outage, too many notifications are late";
             return attempt.no_result(
                 observed,
@@ -190,21 +190,22 @@ impl AttackOutcome for Outcome {
 }
 
 fn system_under(attack: &Attack) -> System {
-    let Attack { messages_per_second: rate, outage, useful } = *attack;
-    System { rate, outage, useful, ..system_with("") }
+    let Attack { messages_per_second: rate, outage, useful: ttl } = *attack;
+    System { rate, outage, ttl, ..system_with("") }
 }
 
 /// Both policies, with their names in a replay.
 const POLICIES: [(&str, InOrder); 2] = [
-    ("LIFO", InOrder { newest: true, spare: Some(secs(5)) }),
-    ("FIFO", InOrder { newest: false, spare: Some(secs(5)) }),
+    ("LIFO", InOrder { is_lifo: true, safety_margin: Some(secs(5)) }),
+    ("FIFO", InOrder { is_lifo: false, safety_margin: Some(secs(5)) }),
 ];
 
 fn measure(attack: &Attack) -> [Percent; 2] {
     let system = system_under(attack);
     POLICIES.map(|(_, policy)| {
-        let judged = pooled(&system, RUNS, &|| Box::new(policy)).span(system.judged.0, system.judged.1);
-        Percent::of(ratio(judged.in_time, judged.notices))
+        let judged =
+            pooled(&system, RUNS, &|| Box::new(policy)).span(system.measured_period.0, system.measured_period.1);
+        Percent::of(ratio(judged.on_time, judged.notifications))
     })
 }
 
@@ -215,7 +216,7 @@ fn describe_backlog(attack: &Attack) -> String {
         "the outage left a backlog of about {}, the workers had {} of headroom to drain it, and the TTL was {}",
         figures::number(system.rate * system.outage.as_secs(), 0, ""),
         figures::number(system.capacity() - system.rate, 1, "messages/s"),
-        format_time(system.useful)
+        format_time(system.ttl)
     )
 }
 

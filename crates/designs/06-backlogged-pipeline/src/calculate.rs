@@ -11,7 +11,7 @@ pub type DrainTime = fn(f64, f64, f64) -> Time;
 /// The capacity needed, in messages/s: `(arrival rate in messages/s, outage duration, target drain time)`.
 pub type RateFor = fn(f64, Time, Time) -> f64;
 /// The largest recoverable burst: `(capacity in messages/s, TTL after which an unsent message is enqueued again)`.
-pub type MostAtOnce = fn(f64, Time) -> f64;
+pub type LargestBurst = fn(f64, Time) -> f64;
 
 /// The outage in the brief.
 const OUTAGE: Time = mins(30);
@@ -125,20 +125,24 @@ pub fn rate_for(f: RateFor) -> Formula {
         })
         .conclude(move || {
             let shop = System::default();
-            let workers = f(shop.rate, OUTAGE, mins(10)) * shop.work.as_secs();
+            let workers = f(shop.rate, OUTAGE, mins(10)) * shop.processing_time.as_secs();
             format!(
                 "By your formula, clearing a 30-minute outage within 10 minutes takes {} workers instead of {}. On a \
                  normal day, {} of that capacity would be idle.",
                 number(workers, 0, ""),
                 shop.workers,
-                number(100.0 * (1.0 - shop.rate * shop.work.as_secs() / workers), 0, "%")
+                number(
+                    100.0 * (1.0 - shop.rate * shop.processing_time.as_secs() / workers),
+                    0,
+                    "%"
+                )
             )
         })
 }
 
 /// Checks `most_at_once` against cases that can be worked out by hand.
 #[track_caller]
-pub fn most_at_once(f: MostAtOnce) -> Formula {
+pub fn most_at_once(f: LargestBurst) -> Formula {
     let case = |description: &str, capacity: f64, ttl: u64| Case {
         description: description.into(),
         actual: move || f(capacity, secs(ttl)),
@@ -155,7 +159,7 @@ pub fn most_at_once(f: MostAtOnce) -> Formula {
         ])
         .conclude(move || {
             let shop = System::default();
-            let burst = f(shop.capacity(), shop.useful);
+            let burst = f(shop.capacity(), shop.ttl);
             format!(
                 "By your formula, the shop's pipeline never recovers from a burst of more than {} if customers retry. \
              That is only {} of normal traffic, so one bulk mailing could be enough.",

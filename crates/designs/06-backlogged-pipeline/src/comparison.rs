@@ -31,7 +31,7 @@ impl Comparison for Pair {
     fn view(&self) -> View {
         let totals = &self.sides.each_ref().map(|side| side.run.totals());
         let summary = self.summary(totals);
-        let in_time = About::new(
+        let on_time = About::new(
             "lab-06-in-time",
             "Notifications delivered on time under each policy, by the minute they were enqueued",
             &summary,
@@ -47,8 +47,8 @@ impl Comparison for Pair {
                 Chart::new(
                     "in_time",
                     "Of the notifications enqueued in each minute, the percentage sent before they expired.",
-                    self.over_time(in_time, ("notifications on time", "%"), totals, |s| {
-                        100.0 * ratio(s.in_time, s.notices)
+                    self.over_time(on_time, ("notifications on time", "%"), totals, |s| {
+                        100.0 * ratio(s.on_time, s.notifications)
                     })
                     .mark(first as f64, "count starts")
                     .mark(last as f64, "count ends")
@@ -57,7 +57,7 @@ impl Comparison for Pair {
                 Chart::new(
                     "waiting",
                     "The number of messages in the queue, including expired messages.",
-                    self.over_time(waiting, ("queue length", ""), totals, |s| s.waiting as f64),
+                    self.over_time(waiting, ("queue length", ""), totals, |s| s.queue_length as f64),
                 ),
             ],
             summary,
@@ -78,7 +78,7 @@ fn minutes(time: Time) -> f64 {
 
 /// The percentage of invoices sent within 2 hours. It is 100% if there are no invoices.
 fn invoices_within_slo(s: &Slice) -> f64 {
-    100.0 * (1.0 - ratio(s.invoices - s.soon, s.invoices))
+    100.0 * (1.0 - ratio(s.invoices - s.invoices_within_slo, s.invoices))
 }
 
 /// The number of decimal places to print for a time in seconds.
@@ -99,7 +99,7 @@ impl Pair {
 
     /// The part of the measurement period that has been simulated.
     fn judged(&self) -> (Time, Time) {
-        let (from, to) = self.system.judged;
+        let (from, to) = self.system.measured_period;
         (from, to.min(self.completed_until()).max(from))
     }
 
@@ -116,11 +116,11 @@ impl Pair {
         [0, 1].map(|i| {
             let (t, name) = (&totals[i], self.sides[i].name);
             let all = t.span(from, to);
-            let in_time = number(100.0 * ratio(all.in_time, all.notices), 0, "%");
+            let on_time = number(100.0 * ratio(all.on_time, all.notifications), 0, "%");
             let invoices = number(invoices_within_slo(&all), 0, "%");
             format!(
-                "With “{name}”, {in_time} of notifications were on time, and {invoices} of invoices were sent within 2 \
-                 hours."
+                "With “{name}”, {on_time} of notifications were on time, and {invoices} of invoices were sent within \
+                 2 hours."
             )
         })
     }
@@ -128,18 +128,18 @@ impl Pair {
     fn facts(&self, totals: &[Totals; 2]) -> Vec<Fact> {
         let mut facts = Vec::new();
         let ((from, to), until) = (self.judged(), self.completed_until());
-        let recovered_at = (self.system.at + self.system.outage).min(until);
+        let recovered_at = (self.system.fault_start + self.system.outage).min(until);
         for (i, t) in totals.iter().enumerate() {
             let column = Column::new(i, self.sides[i].name);
             let Column { key, name, .. } = column;
             let (judged, since) = (t.span(from, to), t.span(from, until));
-            let drained = t.drained(recovered_at, until);
+            let drained = t.drain_time(recovered_at, until);
             let last_minute = t.slices.get((until.as_ns() / SLICE.as_ns()).saturating_sub(1) as usize);
 
             let fact = Fact::new(
                 "in_time",
                 "Notifications delivered on time",
-                100.0 * ratio(judged.in_time, judged.notices),
+                100.0 * ratio(judged.on_time, judged.notifications),
                 "%",
                 1,
             );
@@ -166,28 +166,34 @@ impl Pair {
             let fact = Fact::new(
                 "p99",
                 "p99 latency of notifications sent",
-                t.waited(0.99).as_secs(),
+                t.latency(0.99).as_secs(),
                 "s",
-                digits(t.waited(0.99)),
+                digits(t.latency(0.99)),
             );
             facts.push(column.fact(Axis::Performance, fact));
 
             let fact = Fact::new(
                 "median",
                 "Median latency of notifications sent",
-                t.waited(0.5).as_secs(),
+                t.latency(0.5).as_secs(),
                 "s",
-                digits(t.waited(0.5)),
+                digits(t.latency(0.5)),
             );
             facts.push(column.fact(Axis::Performance, fact));
 
-            let fact = Fact::new("longest", "Longest invoice wait", minutes(t.longest), "min", 0);
+            let fact = Fact::new(
+                "longest",
+                "Longest invoice wait",
+                minutes(t.max_invoice_latency),
+                "min",
+                0,
+            );
             facts.push(column.fact(Axis::Performance, fact));
 
             let fact = Fact::new(
                 "vain",
                 "Work wasted on expired messages after minute 10",
-                100.0 * ratio(since.vain, since.worked),
+                100.0 * ratio(since.wasted, since.sent),
                 "%",
                 1,
             );
@@ -196,7 +202,7 @@ impl Pair {
             let fact = Fact::new(
                 "left",
                 "Queue length at the end of the run",
-                last_minute.map_or(0.0, |s| s.waiting as f64),
+                last_minute.map_or(0.0, |s| s.queue_length as f64),
                 "",
                 0,
             );
@@ -236,7 +242,7 @@ impl Pair {
             let points = t.slices.iter().take(completed).enumerate();
             figure = figure.line(side.name, points.map(|(i, s)| (i as f64, of(s))));
         }
-        let at = self.system.at;
+        let at = self.system.fault_start;
         let figure = match self.system.outage {
             Time::ZERO => figure,
             outage => figure.shade(minutes(at), minutes(at + outage), "workers down"),
@@ -252,21 +258,21 @@ impl Pair {
             self.names(),
             totals,
             &[
-                ("notifications enqueued", &count(|s| s.notices)),
+                ("notifications enqueued", &count(|s| s.notifications)),
                 ("notifications on time", &|t| {
                     number(
-                        100.0 * ratio(t.span(from, to).in_time, t.span(from, to).notices),
+                        100.0 * ratio(t.span(from, to).on_time, t.span(from, to).notifications),
                         1,
                         "%",
                     )
                 }),
                 ("median latency of notifications sent", &|t| {
-                    number(t.waited(0.5).as_secs(), 1, "s")
+                    number(t.latency(0.5).as_secs(), 1, "s")
                 }),
                 ("invoices enqueued", &count(|s| s.invoices)),
-                ("invoices sent within 2 hours", &count(|s| s.soon)),
-                ("messages sent", &count(|s| s.worked)),
-                ("messages sent after expiry", &count(|s| s.vain)),
+                ("invoices sent within 2 hours", &count(|s| s.invoices_within_slo)),
+                ("messages sent", &count(|s| s.sent)),
+                ("messages sent after expiry", &count(|s| s.wasted)),
             ],
         )
     }

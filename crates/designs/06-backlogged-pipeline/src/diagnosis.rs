@@ -1,7 +1,7 @@
 //! Describes a failing policy's runs, for a verdict that names no misconception.
 
 use crate::probes::Probes;
-use crate::system::{SOON, Slice, System, Totals, ratio};
+use crate::system::{INVOICE_SLO, Slice, System, Totals, ratio};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::fraction;
 use design_kit::units::mins;
@@ -34,8 +34,8 @@ pub(crate) fn describe_losses(totals: &Totals) -> Option<String> {
 
 /// Reports what the policy discarded, and what it sent too late.
 pub(crate) fn summary(system: &System, totals: &Totals, probes: &Probes) -> String {
-    let judged = totals.span(system.judged.0, system.judged.1);
-    let all = totals.span(system.at, system.end);
+    let judged = totals.span(system.measured_period.0, system.measured_period.1);
+    let all = totals.span(system.fault_start, system.end);
     let mut parts = Vec::new();
     if let Some(losses) = describe_losses(totals) {
         parts.push(losses);
@@ -55,29 +55,29 @@ pub(crate) fn summary(system: &System, totals: &Totals, probes: &Probes) -> Stri
     };
     let expired = all.expired_oldest + all.expired_newest;
     report(
-        all.thrown,
-        all.notices,
+        all.discarded_early,
+        all.notifications,
         "the whole run's notifications were discarded with at least 5 minutes left",
     );
     report(
         expired,
-        all.worked,
+        all.sent,
         "the work went on messages that had expired before a worker took them",
     );
     report(
-        all.vain.saturating_sub(expired),
-        all.worked,
+        all.wasted.saturating_sub(expired),
+        all.sent,
         "the work went on messages that expired while being sent",
     );
     parts.push(format!(
         "{} of notifications were on time",
-        fraction(ratio(judged.in_time, judged.notices))
+        fraction(ratio(judged.on_time, judged.notifications))
     ));
     // In a short run, an unsent invoice may not be overdue yet.
-    if system.judged.1 + SOON <= system.end {
+    if system.measured_period.1 + INVOICE_SLO <= system.end {
         parts.push(format!(
             "{} of invoices were sent within 2 hours",
-            fraction(ratio(judged.soon, judged.invoices))
+            fraction(ratio(judged.invoices_within_slo, judged.invoices))
         ));
     }
     parts.join("\n")
@@ -85,10 +85,10 @@ pub(crate) fn summary(system: &System, totals: &Totals, probes: &Probes) -> Stri
 
 /// A question about the main kind of wasted work, if there was much.
 pub(crate) fn waste_question(system: &System, totals: &Totals) -> Option<&'static str> {
-    let all = totals.span(system.at, system.end);
-    if ratio(all.vain, all.worked) < 0.03 {
+    let all = totals.span(system.fault_start, system.end);
+    if ratio(all.wasted, all.sent) < 0.03 {
         None
-    } else if 2 * (all.expired_oldest + all.expired_newest) > all.vain {
+    } else if 2 * (all.expired_oldest + all.expired_newest) > all.wasted {
         Some("how old can a notification be when your policy sends it, compared with its TTL?")
     } else {
         Some("how much time does a message have left when your policy sends it, and how long can sending take?")
@@ -99,7 +99,9 @@ pub(crate) fn waste_question(system: &System, totals: &Totals) -> Option<&'stati
 pub(crate) fn series(system: &System, totals: &Totals) -> Vec<Series> {
     let over_time = |name, unit, margin, of: &dyn Fn(Slice) -> f64| {
         let signal = Signal { name, unit, decimals: 1, worse: Worse::HigherBy(margin) };
-        signal.over_time((system.at, system.end), WINDOW, |from, to| of(totals.span(from, to)))
+        signal.over_time((system.fault_start, system.end), WINDOW, |from, to| {
+            of(totals.span(from, to))
+        })
     };
     // Passing policies differ in which notifications they let expire, so only the total is comparable.
     let on_time = Signal {
@@ -108,7 +110,7 @@ pub(crate) fn series(system: &System, totals: &Totals) -> Vec<Series> {
         decimals: 1,
         worse: Worse::LowerBy(5.0),
     };
-    let judged = totals.span(system.judged.0, system.judged.1);
+    let judged = totals.span(system.measured_period.0, system.measured_period.1);
     vec![
         over_time("the mean number of invoices discarded", "", 0.1, &|s| {
             ratio(s.lost_invoices, totals.runs)
@@ -118,15 +120,15 @@ pub(crate) fn series(system: &System, totals: &Totals) -> Vec<Series> {
             "the share of new notifications that would be discarded early",
             "%",
             0.5,
-            &|s| 100.0 * ratio(s.thrown, s.notices),
+            &|s| 100.0 * ratio(s.discarded_early, s.notifications),
         )
         .explaining(&["discarded_early", "notifications_on_time"]),
         over_time("the share of work wasted", "%", 5.0, &|s| {
-            100.0 * ratio(s.vain, s.worked)
+            100.0 * ratio(s.wasted, s.sent)
         })
         .explaining(&["wasted_work", "notifications_on_time", "invoices_within_slo"]),
         on_time
-            .overall(100.0 * ratio(judged.in_time, judged.notices))
+            .overall(100.0 * ratio(judged.on_time, judged.notifications))
             .explaining(&["notifications_on_time"]),
     ]
 }

@@ -2,7 +2,7 @@
 
 use crate::policy::{Answer, Next, Observation, Waiting};
 use crate::probes::LONG_QUEUE;
-use crate::system::DAY;
+use crate::system::INVOICE_TTL;
 use crate::trial::INVOICES_LOST;
 use crate::trial::example::story::{QUEUE, SHOPS, decision};
 use design_kit::example::{Draft, Event, Story, duration};
@@ -21,8 +21,8 @@ pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexam
     // Each queue keeps its policy all day, in case that counts how long the backlog has lasted.
     let mut policies = Vec::new();
     for minutes in 0..24 * 60 {
-        let age = mins(minutes).min(DAY - ALLOWED_MARGIN - secs(1));
-        let invoice = Waiting { age, useful_until: DAY };
+        let age = mins(minutes).min(INVOICE_TTL - ALLOWED_MARGIN - secs(1));
+        let invoice = Waiting { age, useful_until: INVOICE_TTL };
         let ends = [
             (invoice, invoice),
             (invoice, notification(Time::ZERO)),
@@ -42,7 +42,7 @@ pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexam
 }
 
 fn lost_invoice(age: Time, seen: Observation, next: Next) -> Counterexample {
-    let (old, left, length) = (duration(age), duration(DAY - age), grouped(seen.waiting.into()));
+    let (old, left, length) = (duration(age), duration(INVOICE_TTL - age), grouped(seen.waiting.into()));
     let mut story = Story::new([SHOPS, QUEUE]);
     story.push(Event::new(Time::ZERO, "an invoice joins the queue").message(SHOPS, QUEUE));
     story.push(Event::new(age, format!("a worker is free, and {length} messages are waiting")).on(QUEUE));

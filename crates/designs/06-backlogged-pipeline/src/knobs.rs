@@ -18,7 +18,7 @@ impl BuiltInPolicy {
     /// Creates the policy, configured by the knobs that apply to it.
     pub(crate) fn build(self, values: &KnobValues) -> Answer {
         let margin = self.discards_expired().then(|| secs(values.get(&SAFETY_MARGIN) as u64));
-        Box::new(InOrder { newest: matches!(self, Self::Lifo | Self::LifoDiscardExpired), spare: margin })
+        Box::new(InOrder { is_lifo: matches!(self, Self::Lifo | Self::LifoDiscardExpired), safety_margin: margin })
     }
 
     /// Whether a worker discards an expired message instead of sending it.

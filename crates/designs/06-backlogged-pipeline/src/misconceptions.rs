@@ -16,8 +16,8 @@ const HIGH_CAP: usize = 3_600;
 
 /// Whether a significant share of the work was wasted, and nearly all of it in the way that `count` measures.
 fn wasted_on(e: &Evidence, count: fn(&Slice) -> u64) -> bool {
-    let all = e.totals.span(e.scenario.system.at, e.scenario.system.end);
-    wasted_work(e).0 > 3.0 && 10 * count(&all) > 9 * all.vain
+    let all = e.totals.span(e.scenario.system.fault_start, e.scenario.system.end);
+    wasted_work(e).0 > 3.0 && 10 * count(&all) > 9 * all.wasted
 }
 
 /// Whether sending notifications too late can account for the missed objective.
@@ -136,7 +136,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 && e.probes.sends_nearly_expired
                 && !e.probes.sends_expired
                 && wasted_on(e, |all| {
-                    all.vain.saturating_sub(all.expired_oldest + all.expired_newest)
+                    all.wasted.saturating_sub(all.expired_oldest + all.expired_newest)
                 })
         },
         assumes: "a message arrives on time if a worker starts sending it before it expires",

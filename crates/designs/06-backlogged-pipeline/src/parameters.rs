@@ -1,7 +1,7 @@
 //! Turns the lab's knobs into a system.
 
 use crate::knobs;
-use crate::system::{FAULT_START, SOON, System};
+use crate::system::{FAULT_START, INVOICE_SLO, System};
 use design_kit::lab::KnobValues;
 use design_kit::units::mins;
 use sim::ms;
@@ -12,13 +12,16 @@ pub(crate) fn system(values: &KnobValues) -> System {
         rate: values.get(&knobs::ARRIVAL_RATE),
         invoices: values.get(&knobs::INVOICES) / 100.0,
         workers: values.get(&knobs::WORKERS) as usize,
-        work: ms(values.get(&knobs::PROCESSING_TIME) as u64),
-        useful: mins(values.get(&knobs::NOTIFICATION_TTL) as u64),
-        again: values.get(&knobs::CUSTOMERS_RETRY),
+        processing_time: ms(values.get(&knobs::PROCESSING_TIME) as u64),
+        ttl: mins(values.get(&knobs::NOTIFICATION_TTL) as u64),
+        customers_retry: values.get(&knobs::CUSTOMERS_RETRY),
         outage: mins(values.get(&knobs::OUTAGE_DURATION) as u64),
-        rush: values.get(&knobs::TRAFFIC_SPIKE),
-        crowd: values.get(&knobs::BURST) as u32,
-        judged: (FAULT_START, (end - SOON).max(FAULT_START + (end - FAULT_START) / 3)),
+        spike: values.get(&knobs::TRAFFIC_SPIKE),
+        burst: values.get(&knobs::BURST) as u32,
+        measured_period: (
+            FAULT_START,
+            (end - INVOICE_SLO).max(FAULT_START + (end - FAULT_START) / 3),
+        ),
         end,
         ..System::default()
     }

@@ -1,7 +1,7 @@
 //! Calls a policy with made-up inputs, to learn things that its runs may never reveal.
 
 use crate::policy::{Answer, Next, Observation, Waiting};
-use crate::system::DAY;
+use crate::system::INVOICE_TTL;
 use design_kit::units::mins;
 use sim::ms;
 
@@ -34,8 +34,8 @@ impl Probes {
         let notification = |age| Waiting { age: mins(age), useful_until: mins(10) };
         let next = |oldest, newest, waiting| answer().next(&Observation { oldest, newest, waiting });
         let discards = |next| matches!(next, Next::DiscardOldest | Next::DiscardNewest);
-        let invoice = Waiting { age: mins(90), useful_until: DAY };
-        let new_invoice = Waiting { age: ms(100), useful_until: DAY };
+        let invoice = Waiting { age: mins(90), useful_until: INVOICE_TTL };
+        let new_invoice = Waiting { age: ms(100), useful_until: INVOICE_TTL };
         let expiring = Waiting { age: mins(10) - ms(100), useful_until: mins(10) };
         Probes {
             is_fifo: next(notification(25), notification(0), 6_000) == Next::Oldest,

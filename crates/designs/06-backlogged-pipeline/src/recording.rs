@@ -1,7 +1,7 @@
 //! Records a sample of the messages, minute by minute, for the essay's grid figures.
 
 use crate::system::journal::{Entry, Step};
-use crate::system::{DRAINED_LENGTH, Message, SLICE, SOON, System, SystemRun};
+use crate::system::{DRAINED_LENGTH, INVOICE_SLO, Message, SLICE, System, SystemRun};
 use crate::{knobs, parameters};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
@@ -24,11 +24,16 @@ struct Sample {
 
 impl Sample {
     fn look(&self, system: &System, now: Time) -> Look {
-        let due = self.message.written + if self.message.invoice { SOON } else { system.useful };
+        let due = self.message.enqueued_at
+            + if self.message.is_invoice {
+                INVOICE_SLO
+            } else {
+                system.ttl
+            };
         match self.delivered.filter(|at| *at <= now) {
             Some(at) if at <= due => Look::Healthy,
             Some(_) => Look::Broken,
-            None if now < self.message.written => Look::Absent,
+            None if now < self.message.enqueued_at => Look::Absent,
             None if self.discarded.is_some_and(|at| at <= now) => Look::Incomplete,
             None if now <= due => Look::Busy,
             None => Look::Down,
@@ -37,9 +42,9 @@ impl Sample {
 }
 
 fn cell_of(message: Message) -> usize {
-    let minute = (message.written.as_ns() / SLICE.as_ns()) as usize;
+    let minute = (message.enqueued_at.as_ns() / SLICE.as_ns()) as usize;
     let (column, offset) = (minute / NOTIFICATION_ROWS, minute % NOTIFICATION_ROWS);
-    let row = if message.invoice {
+    let row = if message.is_invoice {
         NOTIFICATION_ROWS + offset * INVOICE_ROWS / NOTIFICATION_ROWS
     } else {
         offset
@@ -71,7 +76,7 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     if SLICE * minutes as u64 > system.end {
         return Err(format!("the run ends before minute {until}; raise run_lasts"));
     }
-    if system.again || system.crowd > 0 || system.rush > 1.0 || system.rate <= 0.0 {
+    if system.customers_retry || system.burst > 0 || system.spike > 1.0 || system.rate <= 0.0 {
         return Err("the grid samples every minute equally, so it needs steady arrivals".into());
     }
     let run = SystemRun::new(&system, values.get(&knobs::POLICY).build(values), SEED);
@@ -86,12 +91,12 @@ pub fn record(values: &KnobValues, until: f64) -> Result<Recording, String> {
     // A frame shows the totals at the start of its minute.
     let (mut backlog, mut expired) = (vec![0], vec![0]);
     for (minute, slice) in totals.slices.iter().take(minutes).enumerate() {
-        let is_drained = slice.waiting <= DRAINED_LENGTH;
-        backlog.push(if is_drained { 0 } else { slice.waiting as u32 });
-        expired.push(expired[minute] + slice.vain as u32);
+        let is_drained = slice.queue_length <= DRAINED_LENGTH;
+        backlog.push(if is_drained { 0 } else { slice.queue_length as u32 });
+        expired.push(expired[minute] + slice.wasted as u32);
     }
     let peak = backlog.iter().copied().fold(1, u32::max);
-    let notifications = totals.span(Time::ZERO, SLICE * minutes as u64).notices.max(1) as u32;
+    let notifications = totals.span(Time::ZERO, SLICE * minutes as u64).notifications.max(1) as u32;
     Ok(Recording::Grid(Grid {
         columns,
         rows: ROWS,

@@ -17,7 +17,7 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
         return Err(format!("the run ends before minute {until}; raise run_lasts"));
     }
     let policy = values.get(&knobs::POLICY);
-    if system.again || system.crowd > 0 || system.rush > 1.0 || policy != BuiltInPolicy::Fifo {
+    if system.customers_retry || system.burst > 0 || system.spike > 1.0 || policy != BuiltInPolicy::Fifo {
         return Err("the samples show only the headroom, so they need steady arrivals and plain FIFO".into());
     }
     let totals = SystemRun::new(&system, policy.build(values), SEED).finish().totals();
@@ -31,11 +31,11 @@ pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
 }
 
 fn add_frame(samples: &mut Samples, system: &System, now: Time, last_minute: Slice) {
-    let recovery = system.at + system.outage;
+    let recovery = system.fault_start + system.outage;
     // The frame describes the minute that has just ended, so the workers' state must be that minute's too.
-    let (is_down, has_recovered) = (system.at < now && now <= recovery, now > recovery);
+    let (is_down, has_recovered) = (system.fault_start < now && now <= recovery, now > recovery);
     let capacity = if is_down { 0.0 } else { system.capacity() };
-    let is_drained = last_minute.waiting <= DRAINED_LENGTH;
+    let is_drained = last_minute.queue_length <= DRAINED_LENGTH;
     let in_minutes = |time: Time| time.as_secs() / SLICE.as_secs();
 
     samples.whole("workers", system.workers as f64);
@@ -45,11 +45,11 @@ fn add_frame(samples: &mut Samples, system: &System, now: Time, last_minute: Sli
     samples.tenths("arrivals", system.rate);
     samples.tenths("capacity", capacity);
     samples.tenths("headroom", (capacity - system.rate).max(0.0));
-    samples.whole("backlog", last_minute.waiting as f64);
+    samples.whole("backlog", last_minute.queue_length as f64);
     samples.flag("drained", is_drained);
     for (name, count) in [
-        ("on_time", last_minute.worked - last_minute.vain),
-        ("late", last_minute.vain),
+        ("on_time", last_minute.sent - last_minute.wasted),
+        ("late", last_minute.wasted),
     ] {
         samples.tenths(name, count as f64 / SLICE.as_secs());
     }

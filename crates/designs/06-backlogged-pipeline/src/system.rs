@@ -6,7 +6,7 @@ mod pipeline;
 mod shops;
 
 pub(crate) use measure::{DRAINED_LENGTH, EARLY_DISCARD};
-pub use measure::{SLICE, SOON, Slice, Totals, ratio};
+pub use measure::{INVOICE_SLO, SLICE, Slice, Totals, ratio};
 pub use pipeline::Pipeline;
 pub use shops::Shops;
 
@@ -21,7 +21,7 @@ use std::ops::{Deref, DerefMut};
 pub(crate) const FAULT_START: Time = mins(10);
 
 /// The TTL of an invoice.
-pub const DAY: Time = secs(86_400);
+pub const INVOICE_TTL: Time = secs(86_400);
 
 /// Everything that defines a run, except the policy and the seed.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,29 +33,29 @@ pub struct System {
     /// The number of workers. Each sends one message at a time.
     pub workers: usize,
     /// The mean time to send a message.
-    pub work: Time,
+    pub processing_time: Time,
     /// The TTL of a notification.
-    pub useful: Time,
+    pub ttl: Time,
     /// Whether a notification that expires unsent is enqueued again.
-    pub again: bool,
+    pub customers_retry: bool,
     /// When the outage, traffic spike or burst starts.
-    pub at: Time,
+    pub fault_start: Time,
     /// How long the workers are down.
     pub outage: Time,
-    /// The factor by which the arrival rate rises for the duration of [`RUSH`].
-    pub rush: f64,
+    /// The factor by which the arrival rate rises for the duration of [`SPIKE_DURATION`].
+    pub spike: f64,
     /// The number of extra notifications that are enqueued in one burst.
-    pub crowd: u32,
+    pub burst: u32,
     /// The one-way network latency between the shops and the workers.
     pub network: Time,
     /// The measurement period. It covers the messages that are enqueued in it.
-    pub judged: (Time, Time),
+    pub measured_period: (Time, Time),
     /// When the run ends.
     pub end: Time,
 }
 
 /// How long a traffic spike lasts.
-pub const RUSH: Time = secs(3_600);
+pub const SPIKE_DURATION: Time = secs(3_600);
 
 /// A message to a customer.
 #[derive(Clone, Copy, Debug)]
@@ -63,16 +63,16 @@ pub struct Message {
     /// Identifies the message.
     pub key: Key,
     /// When it was enqueued.
-    pub written: Time,
+    pub enqueued_at: Time,
     /// Whether it is an invoice rather than a notification.
-    pub invoice: bool,
+    pub is_invoice: bool,
 }
 
 /// What the shops and the pipeline send each other.
 #[derive(Clone, Copy, Debug)]
 pub enum Msg {
     /// Enqueues a message.
-    Write(Message),
+    Enqueue(Message),
     /// Reports that a message has been sent.
     Sent(Message),
 }
@@ -89,15 +89,15 @@ impl Default for System {
             rate: 5.0,
             invoices: 0.2,
             workers: 6,
-            work: secs(1),
-            useful: mins(10),
-            again: false,
-            at: FAULT_START,
+            processing_time: secs(1),
+            ttl: mins(10),
+            customers_retry: false,
+            fault_start: FAULT_START,
             outage: Time::ZERO,
-            rush: 1.0,
-            crowd: 0,
+            spike: 1.0,
+            burst: 0,
             network: ms(1),
-            judged: (FAULT_START, mins(100)),
+            measured_period: (FAULT_START, mins(100)),
             end: mins(220),
         }
     }
@@ -106,18 +106,18 @@ impl Default for System {
 impl System {
     /// The workers' capacity, in messages/s.
     pub fn capacity(&self) -> f64 {
-        self.workers as f64 / self.work.as_secs()
+        self.workers as f64 / self.processing_time.as_secs()
     }
 
     /// The start and end of the measurement period, in the whole minutes by which messages are counted.
     pub(crate) fn counted_minutes(&self) -> (u64, u64) {
-        let (from, to) = self.judged;
+        let (from, to) = self.measured_period;
         (from.as_ns() / SLICE.as_ns(), to.as_ns() / SLICE.as_ns())
     }
 
     /// A message's TTL.
-    pub fn useful_until(&self, message: &Message) -> Time {
-        if message.invoice { DAY } else { self.useful }
+    pub fn ttl_of(&self, message: &Message) -> Time {
+        if message.is_invoice { INVOICE_TTL } else { self.ttl }
     }
 }
 

@@ -45,30 +45,30 @@ impl Merge for Measured {
 
 /// The counters for the measurement period.
 pub(crate) fn counts(e: &Evidence) -> Slice {
-    let (from, to) = e.scenario.system.judged;
+    let (from, to) = e.scenario.system.measured_period;
     e.totals.span(from, to)
 }
 
 /// The percentage of notifications sent before they expired.
 pub(crate) fn notifications_on_time(e: &Evidence) -> Percent {
-    Percent::of(ratio(counts(e).in_time, counts(e).notices))
+    Percent::of(ratio(counts(e).on_time, counts(e).notifications))
 }
 
 /// The percentage of invoices sent within 2 hours.
 pub(crate) fn invoices_within_slo(e: &Evidence) -> Percent {
-    Percent::of(ratio(counts(e).soon, counts(e).invoices))
+    Percent::of(ratio(counts(e).invoices_within_slo, counts(e).invoices))
 }
 
 /// The percentage of notifications discarded at least 5 minutes before they would have expired.
 pub(crate) fn discarded_early(e: &Evidence) -> Percent {
-    Percent::of(ratio(counts(e).thrown, counts(e).notices))
+    Percent::of(ratio(counts(e).discarded_early, counts(e).notifications))
 }
 
 /// The percentage of work spent on expired messages, from the start of the fault to the end of the run.
 pub(crate) fn wasted_work(e: &Evidence) -> Percent {
-    let System { at, end, .. } = e.scenario.system;
-    let all = e.totals.span(at, end);
-    Percent::of(ratio(all.vain, all.worked))
+    let System { fault_start, end, .. } = e.scenario.system;
+    let all = e.totals.span(fault_start, end);
+    Percent::of(ratio(all.wasted, all.sent))
 }
 
 /// The mean number of invoices per run that were discarded, at any time in the run.
@@ -81,9 +81,9 @@ pub(crate) fn invoices_lost(e: &Evidence) -> f64 {
 
 /// The on-time percentage after the measurement period, for the notifications that were due before the run ended.
 fn on_time_afterwards(e: &Evidence) -> Percent {
-    let System { judged, end, useful, .. } = e.scenario.system;
-    let later = e.totals.span(judged.1, end - useful);
-    Percent::of(ratio(later.in_time, later.notices))
+    let System { measured_period, end, ttl, .. } = e.scenario.system;
+    let later = e.totals.span(measured_period.1, end - ttl);
+    Percent::of(ratio(later.on_time, later.notifications))
 }
 
 /// Runs a system with each of `runs` seeds and pools the results.
@@ -113,7 +113,7 @@ impl Experiment for Measured {
     fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
         let system = &scenario.system;
         let side = |name, policy| Side { name, run: SystemRun::new(system, policy, seed) };
-        let sides = [side("your policy", answer()), side("FIFO", Box::new(InOrder::PLAIN))];
+        let sides = [side("your policy", answer()), side("FIFO", Box::new(InOrder::FIFO))];
         Pair::new(sides, system.clone()).into_replay()
     }
 
@@ -260,7 +260,7 @@ pub(crate) static MEDIAN_LATENCY: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "how long has a notification waited by the time your policy sends it?",
     },
-    measure: |e| e.totals.waited(0.5),
+    measure: |e| e.totals.latency(0.5),
     to_number: Time::as_secs,
     unit: "s",
     format: |value, _| format_time(value),
@@ -275,7 +275,7 @@ pub(crate) static LONGEST_INVOICE_WAIT: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "which messages does your policy send before the oldest invoice?",
     },
-    measure: |e| e.totals.longest,
+    measure: |e| e.totals.max_invoice_latency,
     to_number: |value| value.as_secs() / 60.0,
     unit: "min",
     format: |value, _| format_time(value),

@@ -1,8 +1,8 @@
 //! Step `attack`: message delays and losses that make one write and two successive reads non-linearizable.
 
 use crate::FOLDER;
-use crate::system::TIME_OUT;
-use crate::timeline::{self, COPIES, FIRST_READ, History, LOST, Mending, USUAL};
+use crate::system::TIMEOUT;
+use crate::timeline::{self, DEFAULT_DELAY, FIRST_READ, History, LOST, REPLICAS, ReadRepair};
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::replay::{EVENTS, Replay};
@@ -65,7 +65,7 @@ impl AttackOutcome for Outcome {
     }
 
     fn run(attack: Attack) -> Outcome {
-        let normal = [timeline::after(USUAL); COPIES];
+        let normal = [timeline::after(DEFAULT_DELAY); REPLICAS];
         let harmless = Attack { write: normal, first: normal, second: normal, clock_behind: Time::ZERO, ..attack };
         Outcome { attack, baseline: run_both(&harmless), attacked: run_both(&attack) }
     }
@@ -73,7 +73,12 @@ impl AttackOutcome for Outcome {
     fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
         let [background, blocking] = &self.attacked;
         let is_allowed = self.attack.clock_behind == Time::ZERO && lost(&self.attack) <= MAX_LOST_MESSAGES;
-        if self.baseline_is_healthy() && is_allowed && background.answered() && !background.holds && blocking.holds {
+        if self.baseline_is_healthy()
+            && is_allowed
+            && background.answered()
+            && !background.is_linearizable
+            && blocking.is_linearizable
+        {
             return attempt.holds();
         }
         let verdict = Verdict { observed: describe_both(&self.attacked), ..attempt.fails() };
@@ -102,13 +107,13 @@ impl AttackOutcome for Outcome {
             Condition::count(
                 "target",
                 "anomalies with background read repair",
-                (!background.holds).into(),
+                (!background.is_linearizable).into(),
                 at_least(1.0),
             ),
             Condition::count(
                 "control",
                 "anomalies with blocking read repair",
-                (!blocking.holds).into(),
+                (!blocking.is_linearizable).into(),
                 at_most(0.0),
             ),
         ]
@@ -121,12 +126,12 @@ impl AttackOutcome for Outcome {
             flag(
                 "linearizable_target",
                 "Linearizable with background read repair",
-                background.holds,
+                background.is_linearizable,
             ),
             flag(
                 "linearizable_control",
                 "Linearizable with blocking read repair",
-                blocking.holds,
+                blocking.is_linearizable,
             ),
             flag("reads_completed", "Both reads returned a value", background.answered()),
             flag(
@@ -150,7 +155,7 @@ impl AttackOutcome for Outcome {
 }
 
 pub(crate) fn run_both(attack: &Attack) -> [History; 2] {
-    [Mending::Afterwards, Mending::First].map(|repair| timeline::run(attack, repair))
+    [ReadRepair::Background, ReadRepair::Blocking].map(|repair| timeline::run(attack, repair))
 }
 
 fn lost(attack: &Attack) -> usize {
@@ -177,12 +182,14 @@ fn describe_reads(store_name: &str, history: &History) -> String {
 
 impl Outcome {
     fn baseline_is_healthy(&self) -> bool {
-        self.baseline.iter().all(|history| history.holds && history.answered())
+        self.baseline
+            .iter()
+            .all(|history| history.is_linearizable && history.answered())
     }
 
     /// When the second read reached the replicas of the store with background read repair.
     fn second_read_arrival(&self) -> Time {
-        self.attacked[0].reads[1].asked()
+        self.attacked[0].reads[1].requested()
     }
 }
 
@@ -205,7 +212,7 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
         instead: |outcome| {
             let dropped = lost(&outcome.attack);
             let excess = format!("the attack may drop at most three messages, and yours drops {dropped}");
-            if outcome.attacked[0].holds {
+            if outcome.attacked[0].is_linearizable {
                 excess
             } else {
                 format!("{excess}; apart from that, it works")
@@ -220,19 +227,21 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
         instead: |outcome| {
             let is_first = outcome.attacked[0].reads[0].answer.is_none();
             let which = if is_first { "first" } else { "second" };
-            format!("the {which} read got fewer than two replies within {TIME_OUT}, so it can't reveal an anomaly")
+            format!("the {which} read got fewer than two replies within {TIMEOUT}, so it can't reveal an anomaly")
         },
         ask: |_| "which two replies does each read need, and when do they arrive?",
     },
     Diagnosis {
         misconception: Some("mends_are_never_in_time"),
-        applies: |outcome| outcome.attacked[0].holds && !timeline::run(&outcome.attack, Mending::Not).holds,
+        applies: |outcome| {
+            outcome.attacked[0].is_linearizable && !timeline::run(&outcome.attack, ReadRepair::Never).is_linearizable
+        },
         assumes: "background read repair is always too late for the next read",
         instead: |outcome| {
             format!(
                 "the attack would have worked without repair, but the first read's repairs arrived at {}, and the \
                  second read queried the replicas at {}, so it found the new value",
-                outcome.attacked[0].mended_at().unwrap_or(Time::MAX),
+                outcome.attacked[0].repaired_at().unwrap_or(Time::MAX),
                 outcome.second_read_arrival()
             )
         },
@@ -241,7 +250,8 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
     Diagnosis {
         misconception: Some("slow_answers_turn_time_round"),
         applies: |outcome| {
-            outcome.attacked[0].stored_by(FIRST_READ + USUAL) >= timeline::QUORUM && outcome.attack.has_slow_replies()
+            outcome.attacked[0].stored_by(FIRST_READ + DEFAULT_DELAY) >= timeline::QUORUM
+                && outcome.attack.has_slow_replies()
         },
         assumes: "slow replies are enough to make a read go back in time",
         instead: |_| {
@@ -294,9 +304,9 @@ pub(crate) fn describe_spread(history: &History, second_read_arrival: Time) -> S
         "when the second read arrived, the write had reached {} of the 3 replicas",
         history.stored_by(second_read_arrival)
     );
-    match history.mended_by(second_read_arrival) {
+    match history.repaired_by(second_read_arrival) {
         0 => format!("{write}, and the first read's repairs had reached no others"),
-        mended => format!("{write}, and the first read's repairs had reached {mended} more"),
+        repaired => format!("{write}, and the first read's repairs had reached {repaired} more"),
     }
 }
 
@@ -313,7 +323,7 @@ pub(crate) fn diagram(id: &str, history: &History, store_name: &str) -> SpaceTim
         format!("In the store {}.", describe_reads(store_name, history)),
     );
     let mut figure = SpaceTime::new(about, &LANES);
-    for replica in 0..COPIES {
+    for replica in 0..REPLICAS {
         // A write that the replica rejected is drawn like a lost one.
         let arrived = history.stored[replica].map(Time::as_secs);
         figure = figure.message(WRITER, 0.0, replica + 1, arrived, "write");
@@ -322,16 +332,16 @@ pub(crate) fn diagram(id: &str, history: &History, store_name: &str) -> SpaceTim
         if read.begun == Time::MAX {
             continue;
         }
-        let (begun, asked) = (read.begun.as_secs(), read.asked().as_secs());
-        let end = read.answer.map_or(read.begun + USUAL * 4, |(at, _)| at);
+        let (begun, asked) = (read.begun.as_secs(), read.requested().as_secs());
+        let end = read.answer.map_or(read.begun + DEFAULT_DELAY * 4, |(at, _)| at);
         figure = figure.span(READER, begun, end.as_secs(), Span::Other, label);
         for (replica, (arrival, value)) in read.replies.into_iter().enumerate() {
             figure = figure.message(READER, begun, replica + 1, Some(asked), "");
             figure = figure.message(replica + 1, asked, READER, arrival.map(Time::as_secs), value);
         }
-        for (replica, mended) in read.mended.iter().enumerate() {
-            if let Some(at) = mended {
-                let sent = (*at - USUAL).as_secs();
+        for (replica, repaired) in read.repaired.iter().enumerate() {
+            if let Some(at) = repaired {
+                let sent = (*at - DEFAULT_DELAY).as_secs();
                 figure = figure.message(READER, sent, replica + 1, Some(at.as_secs()), "repair");
             }
         }
@@ -350,7 +360,7 @@ pub(crate) fn build_replay(attack: &Attack) -> Replay {
         let column = Column::new(side, NAMES[side]);
         let [first, second] = t
             .reads
-            .map(|r| r.answer.map_or(TIME_OUT, |(at, _)| at - r.begun).as_ms());
+            .map(|r| r.answer.map_or(TIMEOUT, |(at, _)| at - r.begun).as_ms());
         let fact = Fact::new("read0", "Latency of the first read", first, "ms", 0);
         facts.push(column.fact(Axis::Performance, fact));
         let fact = Fact::new("read1", "Latency of the second read", second, "ms", 0);
@@ -382,12 +392,12 @@ pub(crate) fn build_replay(attack: &Attack) -> Replay {
                 row("first read", &|t| returned(t, 0)),
                 row("second read", &|t| returned(t, 1)),
                 row("replicas that the write reached before the second read", &|t| {
-                    count(t.stored_by(t.reads[1].asked()))
+                    count(t.stored_by(t.reads[1].requested()))
                 }),
                 row("other replicas repaired by the first read by then", &|t| {
-                    count(t.mended_by(t.reads[1].asked()))
+                    count(t.repaired_by(t.reads[1].requested()))
                 }),
-                row("time when the first read's repairs arrived", &|t| when(t.mended_at())),
+                row("time when the first read's repairs arrived", &|t| when(t.repaired_at())),
                 row("time when the write succeeded", &|t| when(t.written)),
             ],
         },

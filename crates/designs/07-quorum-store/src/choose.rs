@@ -3,7 +3,7 @@
 use crate::misconceptions;
 use crate::parameters::Parameters;
 use crate::settings::SETTINGS;
-use crate::system::{Pairs, Settings, Setup, Trouble, When, Work, Wrong};
+use crate::system::{Pairs, Settings, Setup, StoreFault, StoreFaultKind, When, Work};
 use crate::trial::quorums::{Condition, Measured, STALE_READS, Service, ServiceSystem};
 use design_kit::experiment::{Chosen, ScenarioSpec};
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
@@ -114,10 +114,10 @@ pub fn history_after_recovery() -> Scenario {
     );
     // Compared with the lab, the outage is longer and there are fewer writes during it.
     let read = When::Between(secs(45), secs(60));
-    let work = Work::Pairs(Pairs { pairs: 3_000, from: secs(2), every: ms(5), read, read_failed: false });
-    let troubles = vec![Trouble { what: Wrong::ZonesLost(1), from: secs(1), lasting: secs(29) }];
+    let work = Work::Pairs(Pairs { pairs: 3_000, from: secs(2), interval: ms(5), read, read_failed: false });
+    let faults = vec![StoreFault { kind: StoreFaultKind::ZonesDown(1), from: secs(1), lasting: secs(29) }];
     let system = &mut recovery.scenario.spec.system;
-    (system.condition, system.setup) = (Condition::Recovered, Setup { work, troubles, ..Setup::default() });
+    (system.condition, system.setup) = (Condition::Recovered, Setup { work, faults, ..Setup::default() });
     recovery
 }
 

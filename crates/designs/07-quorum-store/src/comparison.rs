@@ -242,7 +242,7 @@ impl Pair {
             }
             let fact = Fact::new("written", "Write success rate", 100.0 * p.written(), "%", 1);
             facts.push(column.fact(Axis::Failure, fact));
-            let fact = Fact::new("served", "Read success rate", 100.0 * p.served(), "%", 1);
+            let fact = Fact::new("served", "Read success rate", 100.0 * p.read_success_rate(), "%", 1);
             facts.push(column.fact(Axis::Failure, fact));
             if p.read_failed > 0 {
                 let fact = Fact::new(
@@ -285,7 +285,7 @@ impl Pair {
                 row("writes", &|p| count(p.writes)),
                 row("successful writes", &|p| count(p.written)),
                 row("p99.9 write latency", &|p| p999(&p.write_times)),
-                row("reads", &|p| count(p.asked)),
+                row("reads", &|p| count(p.reads)),
                 row("successful reads", &|p| count(p.read + p.read_failed)),
                 row("p99.9 read latency", &|p| p999(&p.read_times)),
                 row("reads after a successful write", &|p| count(p.read)),
@@ -293,7 +293,7 @@ impl Pair {
                 row("reads after a failed write", &|p| count(p.read_failed)),
                 row("of these, saw the failed write", &|p| count(p.found_failed)),
                 row("messages to replicas", &|p| count(p.sent)),
-                row("of these, repairs and hints", &|p| count(p.mended)),
+                row("of these, repairs and hints", &|p| count(p.repairs)),
             ],
         }
     }

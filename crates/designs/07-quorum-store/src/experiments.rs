@@ -66,8 +66,8 @@ fn measure(values: &[f64], delays: Delays) -> Result<Vec<f64>, String> {
     let settings = Settings::of(copies as u32, read as u32, write as u32);
     // Split the work into ten runs to limit the memory that each one needs.
     let (pairs, read) = ((pairs / 10.0) as u32, When::After(Time::from_ms_f64(after)));
-    let work = Work::Pairs(Pairs { pairs, every: ns(100_000), read, ..Pairs::default() });
-    let setup = Setup { settings, delays, work, time_out: ms(60_000), ..Setup::default() };
+    let work = Work::Pairs(Pairs { pairs, interval: ns(100_000), read, ..Pairs::default() });
+    let setup = Setup { settings, delays, work, write_timeout: ms(60_000), ..Setup::default() };
     let mut all = Paired::default();
     let mut waits = Vec::new();
     for part in 0..10 {

@@ -60,7 +60,7 @@ pub(crate) fn run_healthy(quorum: u32, merge: Merge) -> Merged {
 /// The acknowledged updates that each merge policy loses or undoes.
 fn lost_updates() -> [Fact; 5] {
     let percent = |key, label, fraction: f64| Fact::new(key, label, 100.0 * fraction, "%", 2);
-    let [majority, all] = [2, 3].map(|quorum| run_healthy(quorum, Merge::ByClock).lost());
+    let [majority, all] = [2, 3].map(|quorum| run_healthy(quorum, Merge::LastWriteWins).lost());
     let union = run_healthy(2, Merge::ByHistory);
     let partitioned = run_partition(Merge::ByHistory).lost();
     [
@@ -70,7 +70,7 @@ fn lost_updates() -> [Fact; 5] {
         percent(
             "union_back_22",
             "Removals undone by union, R = W = 2",
-            union.came_back(),
+            union.resurrected(),
         ),
         percent("history_lost", "Items lost by union in a partition, W = 1", partitioned),
     ]
@@ -79,7 +79,7 @@ fn lost_updates() -> [Fact; 5] {
 /// The facts that answer the worksheet's questions.
 pub fn answers() -> Vec<Fact> {
     let visible = tail::visible_after(&Delays::disk(), 3, 1, 0.999, SEED);
-    let lost = 100.0 * run_partition(Merge::ByClock).lost_in_trouble();
+    let lost = 100.0 * run_partition(Merge::LastWriteWins).lost_during_fault();
     let mut out = worksheet_answers(&LAB);
     out.extend([
         Fact::new(
@@ -97,7 +97,7 @@ pub fn answers() -> Vec<Fact> {
 /// All of the design's facts.
 pub fn all() -> Vec<Fact> {
     let alone = tail::alone(&Delays::disk(), 0.999, SEED);
-    let resurrected = 100.0 * run_partition(Merge::ByHistory).came_back();
+    let resurrected = 100.0 * run_partition(Merge::ByHistory).resurrected();
     let mut out = answers();
     out.extend(bill());
     out.extend(lost_updates());

@@ -2,7 +2,7 @@
 
 use crate::attack::{Attack, diagram};
 use crate::lab::LAB;
-use crate::timeline::{self, LOST, Mending, after};
+use crate::timeline::{self, LOST, ReadRepair, after};
 use design_kit::lab::facts_of;
 use figures::{About, Drawing, Scatter};
 use sim::{Time, ms};
@@ -14,12 +14,12 @@ pub fn figure(name: &str, _: f64) -> Option<Box<dyn Drawing>> {
         "settings" => Some(Box::new(settings())),
         "order" => Some(Box::new(order(
             "design-07-order",
-            Mending::Afterwards,
+            ReadRepair::Background,
             "background read repair",
         ))),
         "mended" => Some(Box::new(order(
             "design-07-mended",
-            Mending::First,
+            ReadRepair::Blocking,
             "blocking read repair",
         ))),
         _ => None,
@@ -64,7 +64,7 @@ fn settings() -> Scatter {
 }
 
 /// Draws the debrief's schedule, in which a read returns the new value and the next read returns the old one.
-fn order(id: &str, repair: Mending, store_name: &str) -> figures::SpaceTime {
+fn order(id: &str, repair: ReadRepair, store_name: &str) -> figures::SpaceTime {
     let quick = after(ms(1));
     let slow = after(ms(6));
     let attack = Attack {

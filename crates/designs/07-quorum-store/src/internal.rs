@@ -2,7 +2,7 @@
 
 use crate::parameters::Parameters;
 use crate::policy::Version;
-use crate::system::{Merged, Setup, Trouble};
+use crate::system::{Merged, Setup, StoreFault};
 use crate::timeline::{Attack, History};
 use crate::trial::merging::{self, Probes};
 use crate::{attack, facts, rules};
@@ -25,12 +25,12 @@ pub fn lab_setup(settings: &str) -> Setup {
 }
 
 /// The basket workload with these faults.
-pub fn baskets(troubles: Vec<Trouble>) -> Setup {
-    merging::baskets(troubles)
+pub fn baskets(faults: Vec<StoreFault>) -> Setup {
+    merging::baskets(faults)
 }
 
 /// Partitions the first zone from the others.
-pub fn first_zone_partitioned(lasting: Time) -> Trouble {
+pub fn first_zone_partitioned(lasting: Time) -> StoreFault {
     merging::first_zone_partitioned(lasting)
 }
 

@@ -259,14 +259,14 @@ pub(crate) const MERGE: ChoiceKnob<Merge> = ChoiceKnob {
     label: "Merge conflicts by union",
     kind: KnobKind::Setting,
     options: &[
-        ChoiceOption { value: Merge::ByClock, word: "last-write-wins", label: "last write wins" },
+        ChoiceOption { value: Merge::LastWriteWins, word: "last-write-wins", label: "last write wins" },
         ChoiceOption { value: Merge::ByHistory, word: "union", label: "union" },
     ],
-    default: Merge::ByClock,
+    default: Merge::LastWriteWins,
     help: "Otherwise, the last write wins. This applies to both configurations.",
     phrase: "the merge policy is {}",
     special_phrases: &[
-        (Merge::ByClock, "the last write wins"),
+        (Merge::LastWriteWins, "the last write wins"),
         (Merge::ByHistory, "conflicts are merged by union"),
     ],
 };

@@ -44,7 +44,7 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
 
 /// Sets up one side's run of the basket workload. It has no faults, because the knobs time those around the pairs.
 pub(crate) fn basket_run(side: &Parameters, values: &KnobValues, seed: u64) -> StoreRun {
-    let setup = Setup { work: Work::Baskets(Baskets::default()), troubles: Vec::new(), ..side.setup() };
+    let setup = Setup { work: Work::Baskets(Baskets::default()), faults: Vec::new(), ..side.setup() };
     let rule = Rule { merge: values.get(&knobs::MERGE), repair_after: Time::ZERO };
     StoreRun::new(&setup, &|| Box::new(rule), seed)
 }

@@ -53,7 +53,7 @@ pub(crate) static CHOOSE: &[Misconception<quorums::Evidence>] = &[
             format!(
                 "{} of writes and {} of reads succeeded",
                 fraction(e.written()),
-                fraction(e.served())
+                fraction(e.read_success_rate())
             )
         },
         ask: "can an operation complete if one of the replicas it waits for is down?",
@@ -166,8 +166,8 @@ pub(crate) static CHOOSE: &[Misconception<quorums::Evidence>] = &[
 ];
 
 fn describe_items(e: &merging::Evidence) -> String {
-    let (lost, came_back) = (fraction(e.merged.lost()), fraction(e.merged.came_back()));
-    format!("{lost} of added items were lost, and {came_back} of removed items were resurrected")
+    let (lost, resurrected) = (fraction(e.merged.lost()), fraction(e.merged.resurrected()));
+    format!("{lost} of added items were lost, and {resurrected} of removed items were resurrected")
 }
 
 /// Misconceptions about merging and repair (step `operate`).
@@ -212,7 +212,7 @@ pub(crate) static OPERATE: &[Misconception<merging::Evidence>] = &[
         key: "the_next_write_mends",
         signature: |e, unmet| {
             *unmet == OUT_OF_DATE
-                && e.merged.mended == 0
+                && e.merged.repairs == 0
                 && !e.probes.repairs_old_writes
                 && !e.probes.repairs_recent_writes
         },
@@ -220,7 +220,7 @@ pub(crate) static OPERATE: &[Misconception<merging::Evidence>] = &[
         instead: |e| {
             format!(
                 "{} of replicas were still out of date at the end",
-                fraction(e.merged.behind())
+                fraction(e.merged.out_of_date())
             )
         },
         ask: "what happens to a basket that is still read but never updated again?",
@@ -235,7 +235,7 @@ pub(crate) static OPERATE: &[Misconception<merging::Evidence>] = &[
             format!(
                 "there were {:.1} repairs per 100 reads, although no write was dropped; if asked about a write that is \
                  only 5 ms old, your policy would repair it",
-                100.0 * e.merged.repairs()
+                100.0 * e.merged.repairs_per_read()
             )
         },
         ask: "how long does a write take to reach the slowest replica, and how old were the writes that you repaired?",

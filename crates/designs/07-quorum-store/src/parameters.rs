@@ -1,7 +1,7 @@
 //! Turns lab settings into a simulation setup. Scenarios use it too, so that the lab can reproduce them.
 
 use crate::knobs::{self, DelayProfile, KNOBS};
-use crate::system::{Delays, Pairs, Settings, Setup, Trouble, When, Work, Wrong, scaled};
+use crate::system::{Delays, Pairs, Settings, Setup, StoreFault, StoreFaultKind, When, Work, scaled};
 use design_kit::lab::KnobValues;
 use sim::{Time, ms, secs};
 
@@ -63,13 +63,17 @@ impl Parameters {
         let recovers = self.zones_recover && zones_down > 0;
         let from = if zones_down > 0 { secs(2) } else { Time::ZERO };
         let writes_end = from + ms(pairs.into());
-        let mut troubles = Vec::new();
+        let mut faults = Vec::new();
         if zones_down > 0 {
             let lasting = if recovers { writes_end + secs(4) } else { Time::MAX };
-            troubles.push(Trouble { what: Wrong::ZonesLost(zones_down), from: secs(1), lasting });
+            faults.push(StoreFault { kind: StoreFaultKind::ZonesDown(zones_down), from: secs(1), lasting });
         }
         if unreachable_zones > 0 {
-            troubles.push(Trouble { what: Wrong::WritesCut(unreachable_zones), from: Time::ZERO, lasting: Time::MAX });
+            faults.push(StoreFault {
+                kind: StoreFaultKind::WritesBlocked(unreachable_zones),
+                from: Time::ZERO,
+                lasting: Time::MAX,
+            });
         }
         let read = if recovers {
             When::Between(writes_end + secs(20), writes_end + secs(35))
@@ -79,10 +83,10 @@ impl Parameters {
         let read_failed = zones_down > 0 || unreachable_zones > 0;
         Setup {
             settings: self.settings.possible(),
-            delays: Delays { write, far: self.zone_latency, ..delays },
+            delays: Delays { write, cross_zone: self.zone_latency, ..delays },
             work: Work::Pairs(Pairs { pairs, from, read, read_failed, ..Pairs::default() }),
-            troubles,
-            time_out: self.write_timeout,
+            faults,
+            write_timeout: self.write_timeout,
             ..Setup::default()
         }
     }

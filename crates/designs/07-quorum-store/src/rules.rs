@@ -6,10 +6,10 @@ use sim::Time;
 /// How two versions are merged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Merge {
-    /// Last write wins.
-    ByClock,
+    /// Keep the version with the later timestamp.
+    LastWriteWins,
     /// Always take the union of the items.
-    All,
+    Union,
     /// Keep the descendant, or take the union if the versions are concurrent.
     ByHistory,
 }
@@ -26,11 +26,11 @@ pub struct Rule {
 impl Policy for Rule {
     fn merge(&mut self, first: &Version, second: &Version) -> Keep {
         match self.merge {
-            Merge::ByClock if first.clock >= second.clock => Keep::First,
-            Merge::ByClock => Keep::Second,
+            Merge::LastWriteWins if first.clock >= second.clock => Keep::First,
+            Merge::LastWriteWins => Keep::Second,
             Merge::ByHistory if first.has_seen(second) => Keep::First,
             Merge::ByHistory if second.has_seen(first) => Keep::Second,
-            Merge::All | Merge::ByHistory => Keep::Both,
+            Merge::Union | Merge::ByHistory => Keep::Both,
         }
     }
 

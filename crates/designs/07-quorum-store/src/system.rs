@@ -21,17 +21,17 @@ use sim::{Dist, Id, Time, ms, secs};
 use writer::Writer;
 
 pub use baskets::Baskets;
-pub use faults::{Trouble, Wrong};
-pub use measure::{Merged, Paired, share};
+pub use faults::{StoreFault, StoreFaultKind};
+pub use measure::{Merged, Paired};
 pub use run::StoreRun;
 
 /// The number of zones. Replicas are spread evenly over them, and each has a coordinator.
 pub const ZONES: u32 = 3;
 
 /// How long a coordinator waits for a quorum before it reports a failure to the client.
-pub const TIME_OUT: Time = ms(500);
+pub const TIMEOUT: Time = ms(500);
 /// How often hints are sent again.
-pub const HINTS_EVERY: Time = secs(5);
+pub const HINT_INTERVAL: Time = secs(5);
 
 /// How replicas that missed a write are repaired.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -89,7 +89,7 @@ pub struct Delays {
     /// A replica's reply with the value.
     pub reply: Dist,
     /// The extra delay of any message between zones.
-    pub far: Time,
+    pub cross_zone: Time,
 }
 
 /// Multiplies every delay in a fitted distribution by `factor`.
@@ -115,7 +115,13 @@ fn fit(share: f64, least: f64, alpha: f64, rate: f64) -> Dist {
 impl Delays {
     /// The same distribution for every message, with no extra delay between zones.
     pub(crate) fn identical(all: Dist) -> Delays {
-        Delays { write: all.clone(), ack: all.clone(), read: all.clone(), reply: all, far: Time::ZERO }
+        Delays {
+            write: all.clone(),
+            ack: all.clone(),
+            read: all.clone(),
+            reply: all,
+            cross_zone: Time::ZERO,
+        }
     }
 
     /// LinkedIn's store on SSDs, where all messages have the same delays (Bailis et al. 2012, table 3, LNKD-SSD).
@@ -135,7 +141,7 @@ impl Delays {
 
     /// Spinning disks, plus 75 ms for each message between zones (section 5.5, WAN).
     pub fn wide_area() -> Delays {
-        Delays { far: ms(75), ..Delays::disk() }
+        Delays { cross_zone: ms(75), ..Delays::disk() }
     }
 }
 
@@ -156,7 +162,7 @@ pub struct Pairs {
     /// When the first write may begin.
     pub from: Time,
     /// The mean time between writes across all coordinators. Arrivals are Poisson.
-    pub every: Time,
+    pub interval: Time,
     /// When the read begins.
     pub read: When,
     /// Whether a key is read even if its write failed.
@@ -167,7 +173,7 @@ impl Default for Pairs {
     /// The brief's workload: 1,000 writes/s, each read immediately.
     fn default() -> Self {
         let read = When::After(Time::ZERO);
-        Pairs { pairs: 20_000, from: Time::ZERO, every: ms(1), read, read_failed: false }
+        Pairs { pairs: 20_000, from: Time::ZERO, interval: ms(1), read, read_failed: false }
     }
 }
 
@@ -190,9 +196,9 @@ pub struct Setup {
     /// The workload.
     pub work: Work,
     /// The faults.
-    pub troubles: Vec<Trouble>,
+    pub faults: Vec<StoreFault>,
     /// The write timeout.
-    pub time_out: Time,
+    pub write_timeout: Time,
     /// How far the second and third coordinators' clocks are ahead of the first one's.
     pub clock_ahead: Time,
 }
@@ -203,8 +209,8 @@ impl Default for Setup {
             settings: Settings::of(3, 2, 2),
             delays: Delays::disk(),
             work: Work::Pairs(Pairs::default()),
-            troubles: Vec::new(),
-            time_out: TIME_OUT,
+            faults: Vec::new(),
+            write_timeout: TIMEOUT,
             clock_ahead: Time::ZERO,
         }
     }
@@ -215,7 +221,7 @@ impl Setup {
     fn end(&self) -> Time {
         let work = match &self.work {
             Work::Pairs(p) => {
-                let written = p.from + p.every * u64::from(p.pairs) * 11 / 10;
+                let written = p.from + p.interval * u64::from(p.pairs) * 11 / 10;
                 match p.read {
                     When::After(gap) => written + gap,
                     When::Between(_, to) => written.max(to),
@@ -257,11 +263,11 @@ pub enum Msg {
     /// Requests a key's versions.
     Get { op: u32, key: u32 },
     /// Replies with a key's versions.
-    Have { op: u32, versions: Vec<Version> },
+    Versions { op: u32, versions: Vec<Version> },
     /// Tells a reader to read a key at time `at`. `written` is whether the write succeeded.
-    Look { key: u32, at: Time, written: bool },
+    StartRead { key: u32, at: Time, written: bool },
     /// Tells a writer to repair the replicas in the bit mask `lacking`.
-    Mend { key: u32, version: Version, lacking: u32 },
+    Repair { key: u32, version: Version, lacking: u32 },
     /// Tells a writer to update the merged version of a basket and write it back.
     Change { key: u32, version: Version },
     /// Tells a reader that an update has succeeded or failed.

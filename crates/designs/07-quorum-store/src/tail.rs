@@ -16,7 +16,7 @@ pub const DRAWS: u32 = 20_000;
 /// the write latency plus the gap plus the read request's delay. Such a late write can't be part of the write quorum.
 pub fn visible_after(delays: &Delays, copies: u32, write: u32, share: f64, seed: u64) -> f64 {
     debug_assert!(
-        0 < write && write < copies && delays.far == Time::ZERO,
+        0 < write && write < copies && delays.cross_zone == Time::ZERO,
         "the replicas must be identical, and the write quorum must leave one out"
     );
     let mut rng = Stream::new(seed, 1 << 33);

@@ -72,7 +72,7 @@ impl Runs {
         for seed in pool::seeds(RUNS) {
             let run = FailoverRun::new(setup, || rule(freeze_after), seed).finish();
             let outcome = run.outcome();
-            runs.overlapping += u32::from(outcome.both > Time::ZERO);
+            runs.overlapping += u32::from(outcome.longest_overlap > Time::ZERO);
             runs.outcome.merge(&outcome);
             runs.closest = runs.closest.into_iter().chain(handover_gap(&run)).min();
         }
@@ -82,10 +82,10 @@ impl Runs {
 
 /// The time from the East's last write before the handover to the West's first.
 fn handover_gap(run: &FailoverRun) -> Option<Time> {
-    let started = run.store(Site::West).took.first()?.from;
+    let started = run.store(Site::West).accepting_periods.first()?.from;
     let last = run
         .store(Site::East)
-        .took
+        .accepting_periods
         .iter()
         .rfind(|period| period.from <= started)?;
     Some(started - last.until)
@@ -134,8 +134,8 @@ impl AttackOutcome for Results {
         let observed = format!(
             "under your attack, both coasts accepted writes for {} with the 28 s freeze timeout, and for {} with the \
              20 s freeze timeout",
-            seconds(plausible.outcome.both),
-            seconds(careful.outcome.both)
+            seconds(plausible.outcome.longest_overlap),
+            seconds(careful.outcome.longest_overlap)
         );
         explain(Verdict { observed, ..attempt.fails() }, self, DIAGNOSES)
     }
@@ -176,7 +176,7 @@ impl AttackOutcome for Results {
     fn observations(&self) -> Vec<Fact> {
         let overlap = |key, case: &str, runs: &Runs| {
             let label = format!("Time with both coasts accepting writes, {case}");
-            Fact::new(key, &label, runs.outcome.both.as_secs(), "s", 1)
+            Fact::new(key, &label, runs.outcome.longest_overlap.as_secs(), "s", 1)
         };
         vec![
             overlap("both_target", "28 s freeze timeout", &self.attacked[0]),
@@ -195,12 +195,12 @@ impl AttackOutcome for Results {
     }
 
     fn lab_settings(&self) -> Lab {
-        let Parameters { cut, way, other_later, drift, .. } = parameters(&self.attack);
+        let Parameters { partition, way, other_later, drift, .. } = parameters(&self.attack);
         // The knob lists its options in the order of the variants.
         let way = way as u32;
         let knobs = format!(
             "promote_after=30 freeze_after=28 cut={} way={way} other_later={} drift={drift}",
-            cut.round(),
+            partition.round(),
             other_later.round()
         );
         let otherwise = "The lab compares the 28 s freeze timeout with waiting for an operator. Set freeze_after=20 \
@@ -222,7 +222,7 @@ impl AttackOutcome for Results {
 fn parameters(attack: &Attack) -> Parameters {
     let Attack { first, other_later, lasting, drift_ppm } = *attack;
     Parameters {
-        cut: lasting.as_secs(),
+        partition: lasting.as_secs(),
         way: first,
         other_later: other_later.as_secs(),
         drift: (drift_ppm / 1_000.0).round() / 10.0,

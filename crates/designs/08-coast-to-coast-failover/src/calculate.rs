@@ -112,7 +112,7 @@ pub fn stranded(f: Stranded) -> Formula {
             mistakes,
         }
     };
-    let measured = simulated().stranded_each();
+    let measured = simulated().stranded_per_run();
     let cases = [
         case(
             "100 writes/s, 50% from the East, no lag, 10 s partition, no freeze",
@@ -181,7 +181,7 @@ pub fn seconds_down(f: SecondsDown) -> Formula {
             mistakes,
         }
     };
-    let measured = simulated().down().as_secs();
+    let measured = simulated().downtime().as_secs();
     let cases = [
         case(
             "60% from the East, 100 s partition, promotion after 20 s, freeze after 10 s",

@@ -36,8 +36,8 @@ fn describe(names: &Names, outcome: &Outcome) -> String {
     format!(
         "{}, {promoted}. Write downtime was {}, with {} stranded and {} of repair.",
         names.opening,
-        seconds(outcome.down()),
-        writes(outcome.stranded_each()),
+        seconds(outcome.downtime()),
+        writes(outcome.stranded_per_run()),
         hours_of(outcome.repair()),
     )
 }
@@ -160,24 +160,24 @@ impl Pair {
             let fact = Fact::new(
                 "down",
                 "Write downtime, weighted by share of writes",
-                o.down().as_secs(),
+                o.downtime().as_secs(),
                 "s",
                 1,
             );
             facts.push(column.fact(Axis::Failure, fact).short("Write downtime"));
-            let fact = Fact::new("stranded", "Stranded writes", o.stranded_each(), "", 0);
+            let fact = Fact::new("stranded", "Stranded writes", o.stranded_per_run(), "", 0);
             facts.push(column.fact(Axis::Failure, fact));
             let fact = Fact::new(
                 "both",
                 "Time with both coasts accepting writes",
-                o.both.as_secs(),
+                o.longest_overlap.as_secs(),
                 "s",
                 1,
             );
             facts.push(column.fact(Axis::Failure, fact).short("Writes on both coasts"));
             let fact = Fact::new("lost", "Acknowledged writes lost in a crash", o.lost as f64, "", 0);
             facts.push(column.fact(Axis::Failure, fact).short("Writes lost in a crash"));
-            let fact = Fact::new("promotions", "Promotions", o.promotions_each(), "", 0);
+            let fact = Fact::new("promotions", "Promotions", o.promotions_per_run(), "", 0);
             facts.push(column.fact(Axis::Failure, fact));
             let fact = Fact::new("repair", "Repair time", o.repair(), "h", 1);
             facts.push(column.fact(Axis::Cost, fact));
@@ -207,8 +207,8 @@ impl Pair {
             "{} {}, write downtime was {}, with {} stranded.",
             describe(one, chosen),
             two.opening,
-            seconds(other.down()),
-            writes(other.stranded_each()),
+            seconds(other.downtime()),
+            writes(other.stranded_per_run()),
         );
         let whose = match (self.serves_no_pages(chosen), self.serves_no_pages(other)) {
             (false, false) => return summary,
@@ -230,13 +230,13 @@ impl Pair {
             head: vec!["".into(), self.names[0].column.into(), self.names[1].column.into()],
             rows: vec![
                 row("writes sent", |o| number(o.offered as f64, 0, "")),
-                row("write downtime (weighted)", |o| seconds(o.down())),
-                row("stranded writes", |o| number(o.stranded_each(), 0, "")),
-                row("time with both coasts accepting writes", |o| seconds(o.both)),
+                row("write downtime (weighted)", |o| seconds(o.downtime())),
+                row("stranded writes", |o| number(o.stranded_per_run(), 0, "")),
+                row("time with both coasts accepting writes", |o| seconds(o.longest_overlap)),
                 row("writes lost in a crash", |o| number(o.lost as f64, 0, "")),
-                row("promotions", |o| number(o.promotions_each(), 0, "")),
+                row("promotions", |o| number(o.promotions_per_run(), 0, "")),
                 row("damage score (1 per failed write, 5 per stranded write)", |o| {
-                    number(o.hurt(), 0, "")
+                    number(o.damage(), 0, "")
                 }),
                 row("repair time", |o| hours_of(o.repair())),
                 row("final page latency in the East", |o| page_time(o.page_east(true))),

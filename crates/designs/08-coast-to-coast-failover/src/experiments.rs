@@ -37,10 +37,18 @@ pub const CUT: Model = Model {
         output("repair", "Repair time", "h", 1),
     ],
     run: |v| {
-        let [cut, promote_after, freeze_after, writes, east_share, lag] = exactly(v)?;
+        let [partition, promote_after, freeze_after, writes, east_share, lag] = exactly(v)?;
         let lag = lag * 1_000.0;
-        let o = run(Parameters { cut, promote_after, freeze_after, writes, east_share, lag, ..Parameters::default() });
-        Ok(vec![o.stranded_each(), o.down().as_secs(), o.repair()])
+        let o = run(Parameters {
+            partition,
+            promote_after,
+            freeze_after,
+            writes,
+            east_share,
+            lag,
+            ..Parameters::default()
+        });
+        Ok(vec![o.stranded_per_run(), o.downtime().as_secs(), o.repair()])
     },
 };
 
@@ -62,8 +70,15 @@ pub const LOSS: Model = Model {
     run: |v| {
         let [promote_after, writes, lag] = exactly(v)?;
         let lag = lag * 1_000.0;
-        let o = run(Parameters { cut: 0.0, away: PERMANENT_LOSS, promote_after, writes, lag, ..Parameters::default() });
-        Ok(vec![o.stranded_each(), o.down().as_secs()])
+        let o = run(Parameters {
+            partition: 0.0,
+            outage: PERMANENT_LOSS,
+            promote_after,
+            writes,
+            lag,
+            ..Parameters::default()
+        });
+        Ok(vec![o.stranded_per_run(), o.downtime().as_secs()])
     },
 };
 

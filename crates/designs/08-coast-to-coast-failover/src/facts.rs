@@ -5,7 +5,7 @@ use crate::lab::LAB;
 use crate::parameters::Parameters;
 use crate::repair::{self, Givens};
 use crate::rules::Timed;
-use crate::system::{Setup, Trouble, Way, Wrong, run_once};
+use crate::system::{Setup, SiteFault, SiteFaultKind, Way, run_once};
 use design_kit::lab::{Fact, SEED, facts_of, worksheet_answers};
 use sim::{Time, secs};
 
@@ -19,7 +19,7 @@ fn total_downtime(knobs: &str, first_seed: u64) -> f64 {
     // Use a lower write rate than the brief's, which is quicker and gives the same fraction of failures.
     let parameters = Parameters::parse(&format!("{knobs} writes=50"));
     let seeds = first_seed..first_seed + FLAPPING_RUNS;
-    let run = |seed| run_once(&parameters.setup(seed), &|| Box::new(parameters.policy()), seed).down();
+    let run = |seed| run_once(&parameters.setup(seed), &|| Box::new(parameters.policy()), seed).downtime();
     seeds.map(run).sum::<Time>().as_secs()
 }
 
@@ -37,11 +37,11 @@ pub(crate) fn flapping_failures(first_seed: u64) -> (f64, f64) {
 pub(crate) fn freeze_lead(first_seed: u64) -> f64 {
     let wait = secs(10);
     let rule = Timed { promote_after: wait, freeze_after: wait, max_lag: secs(5) };
-    let cut = Trouble { what: Wrong::Cut(Way::Both), from: secs(2), lasting: secs(13) };
+    let cut = SiteFault { kind: SiteFaultKind::Partition(Way::Both), from: secs(2), lasting: secs(13) };
     let setup = Setup { end: cut.end(), ..Setup::with(cut) };
     let seeds = first_seed..first_seed + PARTITION_RUNS;
     let mut both: Vec<Time> = seeds
-        .map(|seed| run_once(&setup, &|| Box::new(rule), seed).both)
+        .map(|seed| run_once(&setup, &|| Box::new(rule), seed).longest_overlap)
         .collect();
     both.sort();
     both[(PARTITION_RUNS - PARTITION_RUNS / 100) as usize].as_secs()

@@ -9,7 +9,7 @@ use sim::{Time, secs};
 /// Whether a partition caused a promotion, and both coasts then accepted writes.
 fn is_split_brain(e: &Evidence, unmet: &Objective) -> bool {
     let unmet = *unmet == STRANDED || *unmet == BOTH_COASTS;
-    let overlapped = e.outcome.promotions > 0 && e.outcome.both > Time::ZERO;
+    let overlapped = e.outcome.promotions > 0 && e.outcome.longest_overlap > Time::ZERO;
     unmet && overlapped && !e.probes.promotes_when_healthy && e.scenario.key.starts_with("cut")
 }
 
@@ -27,9 +27,9 @@ fn promoted_stale_replica(e: &Evidence, unmet: &Objective) -> bool {
 
 /// Describes a split brain. Writes are stranded from the start of the partition, not only during the overlap.
 fn describe_overlap(e: &Evidence) -> String {
-    let (both, stranded_each) = (seconds(e.outcome.both), writes(e.outcome.stranded_each()));
+    let (both, stranded_per_run) = (seconds(e.outcome.longest_overlap), writes(e.outcome.stranded_per_run()));
     format!(
-        "the East kept accepting writes that it could not replicate, which left {stranded_each} stranded; for up to \
+        "the East kept accepting writes that it could not replicate, which left {stranded_per_run} stranded; for up to \
          {both} of that time, the West was accepting writes too"
     )
 }
@@ -52,8 +52,8 @@ fn reuses_settings(e: &Evidence) -> bool {
 fn freezes_too_late(e: &Evidence, unmet: &Objective) -> bool {
     let (freezes, promotes) = (e.probes.freezes_after, e.probes.promotes_after);
     // If nearly all stranded writes predate the promotion, the timeouts are too long in either order.
-    let in_overlap = e.outcome.both.as_secs() * Setup::default().writes_per_s * e.outcome.east_share;
-    let order_matters = *unmet == BOTH_COASTS || 3.0 * in_overlap >= e.outcome.stranded_each();
+    let in_overlap = e.outcome.longest_overlap.as_secs() * Setup::default().writes_per_s * e.outcome.east_share;
+    let order_matters = *unmet == BOTH_COASTS || 3.0 * in_overlap >= e.outcome.stranded_per_run();
     is_split_brain(e, unmet) && freezes > promotes && promotes.is_some() && order_matters
 }
 
@@ -77,7 +77,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "the primary was healthy, and reachable again after 5 s; there were {:.1} promotions per run, and {}",
-                e.outcome.promotions_each(),
+                e.outcome.promotions_per_run(),
                 page_afterwards(e.outcome.page(true))
             )
         },
@@ -91,7 +91,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "the East, which has most of the users, was frozen although nothing was promoted, and write downtime \
                  was {}",
-                seconds(e.outcome.down())
+                seconds(e.outcome.downtime())
             )
         },
         ask: "what does a freeze protect against before the replica has been promoted?",
@@ -133,7 +133,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "the_site_comes_back",
         signature: |e, unmet| {
-            let attempts = e.outcome.promotions + e.outcome.hopeless + e.outcome.nowhere;
+            let attempts =
+                e.outcome.promotions + e.outcome.promotions_without_majority + e.outcome.promotions_without_database;
             e.scenario.key == "lost" && *unmet == DOWNTIME && attempts == 0 && !e.probes.ever_promotes
         },
         assumes: "the failed site will come back",
@@ -148,7 +149,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "the majority promoted a replica that was missing over 40 s of writes; together with what the East \
                  accepted while partitioned, that left {} stranded",
-                writes(e.outcome.stranded_each())
+                writes(e.outcome.stranded_per_run())
             )
         },
         ask: "what did the majority agree on, and what did nobody check about the replica?",
@@ -160,8 +161,8 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "the primary changed {:.1} times per run and moved back to the East, leaving {} stranded",
-                e.outcome.promotions_each(),
-                writes(e.outcome.stranded_each())
+                e.outcome.promotions_per_run(),
+                writes(e.outcome.stranded_per_run())
             )
         },
         ask: "which writes would the East be missing if it became the primary again now?",
@@ -178,7 +179,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "the replica lagged by over 40 s when it was promoted; together with what the East accepted while \
                  partitioned, that left {} stranded",
-                writes(e.outcome.stranded_each())
+                writes(e.outcome.stranded_per_run())
             )
         },
         ask: "how far can a replica lag before promoting it costs more than waiting?",
@@ -205,7 +206,7 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
             format!(
                 "there was no promotion, so nothing would have been stranded even without the freeze; it stopped the \
                  East, which has most of the users, and write downtime was {}",
-                seconds(e.outcome.down())
+                seconds(e.outcome.downtime())
             )
         },
         ask: "what does a freeze protect against before the replica has been promoted?",
@@ -217,8 +218,8 @@ pub(crate) static CHOOSE: &[Misconception<Evidence>] = &[
         instead: |e| {
             format!(
                 "with the same settings for both services, this one had {} of write downtime and {} stranded",
-                seconds(e.outcome.down()),
-                writes(e.outcome.stranded_each())
+                seconds(e.outcome.downtime()),
+                writes(e.outcome.stranded_per_run())
             )
         },
         ask: "compared with the other service, what does this one lose by waiting, and what does it lose by failing \

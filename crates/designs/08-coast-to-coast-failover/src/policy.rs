@@ -4,7 +4,7 @@ use sim::{Time, secs};
 use std::fmt;
 
 /// How long the system has been healthy when a run starts. A policy's durations and its clock go back this far.
-pub(crate) const PAST: Time = secs(90 * 24 * 3_600);
+pub(crate) const UPTIME_AT_START: Time = secs(90 * 24 * 3_600);
 
 /// A location.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,6 +1,6 @@
 //! Calls a policy with made-up inputs, so that misconceptions can tell similar failures apart.
 
-use crate::policy::{Action, Observation, PAST, Policy, Site};
+use crate::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
 use crate::rules::Timed;
 use sim::{Time, ms, secs};
 
@@ -119,11 +119,11 @@ pub(crate) const HEALTHY: Observation = Observation {
     here: Site::East,
     primary: Site::East,
     with_majority: true,
-    majority_for: PAST,
+    majority_for: UPTIME_AT_START,
     primary_silent: ms(100),
     stream_silent: ms(50),
     replica_behind: ms(300),
     writes_behind: 150,
     since_promotion: Time::MAX,
-    now: PAST,
+    now: UPTIME_AT_START,
 };

@@ -3,7 +3,7 @@
 use crate::parameters::{Parameters, from_seconds};
 use crate::policy::Site;
 use crate::system::journal::{BatchEntry, BatchStep};
-use crate::system::{FailoverRun, Trouble, Way, Wrong};
+use crate::system::{FailoverRun, SiteFault, SiteFaultKind, Way};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
@@ -38,7 +38,7 @@ impl Frame {
     }
 
     /// What decides where writes go, and whether they succeed.
-    fn state(&self, fault: &Trouble) -> impl PartialEq + use<> {
+    fn state(&self, fault: &SiteFault) -> impl PartialEq + use<> {
         (
             self.leads,
             self.is_east_frozen,
@@ -64,10 +64,10 @@ type Batches = [BTreeMap<Time, Batch>; 2];
 pub fn sample(values: &KnobValues, until: f64) -> Result<Samples, String> {
     let parameters = Parameters::from_knobs(values);
     let setup = parameters.setup(SEED);
-    let fault = match setup.troubles[..] {
+    let fault = match setup.faults[..] {
         [
-            fault @ (Trouble { what: Wrong::Cut(Way::Both), .. }
-            | Trouble { what: Wrong::Away, lasting: Time::MAX, .. }),
+            fault @ (SiteFault { kind: SiteFaultKind::Partition(Way::Both), .. }
+            | SiteFault { kind: SiteFaultKind::Outage, lasting: Time::MAX, .. }),
         ] => fault,
         _ => return Err("the samples describe one two-way partition, or the permanent loss of the East".into()),
     };
@@ -108,9 +108,9 @@ fn note(batches: &mut Batches, _: Time, entry: &BatchEntry) {
     }
 }
 
-fn add_databases(samples: &mut Samples, frame: &Frame, fault: &Trouble, write_rate: f64) {
+fn add_databases(samples: &mut Samples, frame: &Frame, fault: &SiteFault, write_rate: f64) {
     let Frame { at, leads: [east_leads, is_promoted], is_east_frozen, on_both, only_here } = *frame;
-    let is_destroyed = fault.what == Wrong::Away && at >= fault.from;
+    let is_destroyed = fault.kind == SiteFaultKind::Outage && at >= fault.from;
     let is_cut = !is_destroyed && (fault.from..fault.end()).contains(&at);
     let is_healed = !is_destroyed && at >= fault.end();
     samples.event("start", true);

@@ -1,7 +1,7 @@
 //! Varies a scenario's faults by seed, so that a policy can't rely on the details of one schedule.
 
 use crate::parameters::Parameters;
-use crate::system::{Setup, Trouble, Way};
+use crate::system::{Setup, SiteFault, Way};
 use sim::{Stream, Time, ms, secs};
 
 /// The random stream for these variations, which no node uses.
@@ -34,26 +34,26 @@ impl Schedule {
         match self {
             Self::Lab => return parameters.setup(seed),
             Self::EitherDirection => parameters.way = if seed % 2 == 1 { Way::FromEast } else { Way::ToEast },
-            Self::RandomLength => parameters.cut = between(120, 180).as_secs(),
+            Self::RandomLength => parameters.partition = between(120, 180).as_secs(),
             Self::RandomStart | Self::Repeated => {}
         }
         let setup = parameters.setup(seed);
-        let [original] = setup.troubles[..] else {
+        let [original] = setup.faults[..] else {
             panic!("{self:?} needs a scenario with exactly one fault");
         };
-        let mut last = Trouble { from: start, ..original };
-        let mut troubles = vec![last];
+        let mut last = SiteFault { from: start, ..original };
+        let mut faults = vec![last];
         if self == Self::Repeated {
             for _ in 0..2 {
                 last.from = last.end() + between(20, 60);
-                troubles.push(last);
+                faults.push(last);
             }
         }
         let aftermath = match self {
             Self::RandomLength => AFTERMATH,
             _ => setup.end - original.end(),
         };
-        Setup { troubles, end: last.end() + aftermath, ..setup }
+        Setup { faults, end: last.end() + aftermath, ..setup }
     }
 
     /// How the lab's fault differs, if that can change the result.

@@ -4,7 +4,7 @@
 //! shrinking.
 
 use crate::format::seconds;
-use crate::system::{BEGIN, Setup, Trouble, Way, Wrong};
+use crate::system::{FAULT_START, Setup, SiteFault, SiteFaultKind, Way};
 use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, shrink};
 use sim::secs;
 use std::cell::Cell;
@@ -13,20 +13,23 @@ use std::cell::Cell;
 /// took, up to `max_runs`. The original setup must fail.
 pub(crate) fn minimise(setup: &Setup, max_runs: u32, fails: impl Fn(&Setup) -> bool) -> (Setup, u32) {
     // Represent each partition as a single fault, so that both directions shrink together. Times are relative to
-    // `BEGIN`.
-    let as_fault = |partition: &Trouble| {
-        let (from, lasting) = (partition.from - BEGIN, partition.lasting);
+    // `FAULT_START`.
+    let as_fault = |partition: &SiteFault| {
+        let (from, lasting) = (partition.from - FAULT_START, partition.lasting);
         Fault { who: FaultTarget::One(0), what: FaultKind::Down, from, lasting }
     };
     let setup_with = |schedule: &Schedule| {
         // Ignore partitions that are shorter than a tick.
         let long = schedule.0.iter().filter(|f| f.lasting >= secs(1));
-        let partitions =
-            long.map(|f| Trouble { what: Wrong::Cut(Way::Both), from: BEGIN + f.from, lasting: f.lasting });
-        Setup { troubles: partitions.collect(), ..setup.clone() }
+        let partitions = long.map(|f| SiteFault {
+            kind: SiteFaultKind::Partition(Way::Both),
+            from: FAULT_START + f.from,
+            lasting: f.lasting,
+        });
+        Setup { faults: partitions.collect(), ..setup.clone() }
     };
     let runs = Cell::new(0);
-    let minimal = shrink(&Schedule(setup.troubles.iter().map(as_fault).collect()), |candidate| {
+    let minimal = shrink(&Schedule(setup.faults.iter().map(as_fault).collect()), |candidate| {
         runs.set(runs.get() + 1);
         runs.get() <= max_runs && fails(&setup_with(candidate))
     });
@@ -34,7 +37,7 @@ pub(crate) fn minimise(setup: &Setup, max_runs: u32, fails: impl Fn(&Setup) -> b
 }
 
 /// Describes each partition.
-pub(crate) fn describe(troubles: &[Trouble]) -> Vec<String> {
-    let describe_one = |t: &Trouble| format!("a {} partition starting at {}", seconds(t.lasting), seconds(t.from));
-    troubles.iter().map(describe_one).collect()
+pub(crate) fn describe(faults: &[SiteFault]) -> Vec<String> {
+    let describe_one = |t: &SiteFault| format!("a {} partition starting at {}", seconds(t.lasting), seconds(t.from));
+    faults.iter().map(describe_one).collect()
 }

@@ -24,8 +24,8 @@ use orchestrator::Orchestrator;
 use sim::{Id, Time, ms, secs};
 use store::Store;
 
-pub use faults::{Trouble, Way, Wrong, flapping};
-pub use measure::{ONE_AT_A_TIME, Outcome, PAGE_CALLS, PAGE_WORK, PROMOTED, Span, TAKEN_AGAIN, overlap};
+pub use faults::{SiteFault, SiteFaultKind, Way, flapping};
+pub use measure::{Outcome, PAGE_CALLS, PAGE_WORK, PROMOTED, SINGLE_WRITER, Span, WRITES_RESUME, overlap};
 pub use run::FailoverRun;
 pub(crate) use run::{PolicyOf, pooled, run_once};
 
@@ -57,9 +57,9 @@ pub struct Setup {
     /// Time from a write at the primary to its arrival at the replica.
     pub lag: Time,
     /// One-way latency between the coasts. It varies by up to 10% per message.
-    pub across: Time,
+    pub coast_latency: Time,
     /// One-way delay within a coast.
-    pub near: Time,
+    pub local_latency: Time,
     /// How often the primary flushes its log to disk. It acknowledges writes before flushing them.
     pub group_commit: Time,
     /// How often an orchestrator calls its policy.
@@ -67,7 +67,7 @@ pub struct Setup {
     /// The clock drift of the East's orchestrator, in parts per million. A positive value means that it runs fast.
     pub drift_ppm: f64,
     /// The faults.
-    pub troubles: Vec<Trouble>,
+    pub faults: Vec<SiteFault>,
     /// When the applications stop writing.
     pub end: Time,
     /// The assumptions behind the repair time.
@@ -75,7 +75,7 @@ pub struct Setup {
 }
 
 /// When faults start in the brief's scenarios. By then the system is in steady state.
-pub const BEGIN: Time = secs(10);
+pub const FAULT_START: Time = secs(10);
 
 impl Default for Setup {
     fn default() -> Self {
@@ -83,12 +83,12 @@ impl Default for Setup {
             writes_per_s: 500.0,
             east_share: 0.8,
             lag: ms(300),
-            across: ms(30),
-            near: ms(1),
+            coast_latency: ms(30),
+            local_latency: ms(1),
             group_commit: ms(50),
             tick: secs(1),
             drift_ppm: 0.0,
-            troubles: Vec::new(),
+            faults: Vec::new(),
             end: secs(40),
             repair: Givens::default(),
         }
@@ -97,8 +97,8 @@ impl Default for Setup {
 
 impl Setup {
     /// The default setup with one fault. The run ends 30 s after the fault does.
-    pub fn with(trouble: Trouble) -> Setup {
-        Setup { end: trouble.end() + secs(30), troubles: vec![trouble], ..Setup::default() }
+    pub fn with(fault: SiteFault) -> Setup {
+        Setup { end: fault.end() + secs(30), faults: vec![fault], ..Setup::default() }
     }
 }
 
@@ -132,7 +132,7 @@ pub enum Msg {
     /// An application sends a batch of writes to the primary.
     Write { epoch: u32, writes: u32, sent: Time },
     /// The primary accepted the batch that was sent at `sent`.
-    Took { writes: u32, sent: Time },
+    Accepted { writes: u32, sent: Time },
     /// The primary's log from position `from`, with the time of its newest write and its total number of writes.
     Stream {
         epoch: u32,
@@ -142,21 +142,21 @@ pub enum Msg {
         writes: u64,
     },
     /// How many entries the replica has, and the epoch of the last of them.
-    Got { epoch: u32, position: usize, last: u32 },
+    Replicated { epoch: u32, position: usize, last: u32 },
     /// An orchestrator's health check.
     Probe { epoch: u32 },
     /// The response to a health check.
     Status(Status),
     /// An orchestrator's heartbeat, with the primary that it knows of. Applications receive it too.
-    News { epoch: u32, primary: Site },
+    Heartbeat { epoch: u32, primary: Site },
     /// An orchestrator requests a vote to start this epoch.
-    Ask { epoch: u32 },
+    RequestVote { epoch: u32 },
     /// The vote.
-    Grant { epoch: u32 },
+    Vote { epoch: u32 },
     /// Makes a database the primary from this epoch.
     Lead { epoch: u32 },
     /// Freezes or unfreezes a database.
-    Hold { epoch: u32, on: bool },
+    Freeze { epoch: u32, on: bool },
 }
 
 sim::nodes! {

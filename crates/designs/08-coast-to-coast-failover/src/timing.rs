@@ -2,7 +2,7 @@
 
 use crate::format::seconds;
 use crate::policy::Site;
-use crate::system::{FailoverRun, Trouble};
+use crate::system::{FailoverRun, SiteFault};
 use sim::Time;
 
 /// When the first event of some kind occurred in each run.
@@ -19,7 +19,7 @@ pub(crate) struct FirstEvent {
 sim::merge!(FirstEvent { before_fault, after_fault, delay });
 
 impl FirstEvent {
-    fn of(event: Option<Time>, faults: &[Trouble]) -> FirstEvent {
+    fn of(event: Option<Time>, faults: &[SiteFault]) -> FirstEvent {
         let Some(at) = event else { return FirstEvent::default() };
         let begun = faults.iter().filter(|fault| fault.from <= at);
         // The two directions of a partition can be separate faults, and it began with the first of them.
@@ -72,12 +72,12 @@ sim::merge!(Timing { freeze, promotion, failbacks, resumed });
 impl Timing {
     /// Measures a finished run.
     pub(crate) fn of(run: &FailoverRun) -> Timing {
-        let (east, faults) = (run.store(Site::East), &run.setup.troubles);
+        let (east, faults) = (run.store(Site::East), &run.setup.faults);
         let promoted = run.store(Site::West).promoted.first().copied();
         let failed_back = !east.promoted.is_empty();
         let during_fault = |at: Time| faults.iter().any(|fault| (fault.from..fault.end()).contains(&at));
         let resumed = east.first_frozen.zip(promoted).is_some_and(|(frozen, promoted)| {
-            let mut periods = east.took.iter();
+            let mut periods = east.accepting_periods.iter();
             periods.any(|period| period.from > frozen && period.until > promoted && during_fault(period.from))
         });
         Timing {

@@ -12,7 +12,7 @@ use crate::policy::Policy;
 use crate::probes::{Probes, freezes_on_other_inputs, promotes_with_live_stream};
 use crate::rules::Timed;
 use crate::schedule::Schedule;
-use crate::system::{FailoverRun, Outcome, PolicyOf, Setup, TAKEN_AGAIN, run_once};
+use crate::system::{FailoverRun, Outcome, PolicyOf, Setup, WRITES_RESUME, run_once};
 use crate::timing::Timing;
 use crate::{FOLDER, shrink};
 use design_kit::divergence::Series;
@@ -132,7 +132,7 @@ fn closest_built_in(system: &SystemUnderTest, probes: &Probes) -> Parameters {
 fn is_similar(a: &Outcome, b: &Outcome) -> bool {
     let near = |a: f64, b: f64, tolerance: f64| (a - b).abs() <= (0.1 * a.max(b)).max(tolerance);
     a.promotions == b.promotions
-        && near(a.down_s, b.down_s, 2.0)
+        && near(a.downtime_s, b.downtime_s, 2.0)
         // With 500 writes/s and a 1 s tick, the timing of a tick alone can cause this difference.
         && near(a.stranded as f64, b.stranded as f64, 500.0)
 }
@@ -144,7 +144,7 @@ fn minimal_faults(system: &SystemUnderTest, policy: PolicyOf<'_>) -> Option<Stri
     let seed = runs.find(|seed| promotes_twice(&system.setup(*seed), *seed))?;
     // Keep the search short, because the learner is waiting for the verdict.
     let (minimal, _) = shrink::minimise(&system.setup(seed), 60, |setup| promotes_twice(setup, seed));
-    Some(shrink::describe(&minimal.troubles).join(", "))
+    Some(shrink::describe(&minimal.faults).join(", "))
 }
 
 impl Merge for Measured {
@@ -186,7 +186,7 @@ impl Experiment for Measured {
     }
 
     fn warning(e: &Evidence) -> Option<String> {
-        let overlap = match e.outcome.both {
+        let overlap = match e.outcome.longest_overlap {
             both if both <= UNAVOIDABLE_OVERLAP => return None,
             // This names no scenario, so that a step shows it only once.
             both if both <= TOLERATED_OVERLAP => "in at least one run. Up to 1 s is allowed".into(),
@@ -209,7 +209,7 @@ impl Experiment for Measured {
             .outcome
             .properties
             .violated()
-            .any(|property| property.name == TAKEN_AGAIN);
+            .any(|property| property.name == WRITES_RESUME);
         (*objective == DOWNTIME && e.outcome.runs == 1 && is_down).then_some("ended with writes still failing")
     }
 
@@ -251,8 +251,8 @@ impl Experiment for Measured {
         let caption = format!("The same run with only these faults, using {answer_name}.");
         Some(MinimalFailure {
             wrong: broken.describe(&evidence_for(&minimal)),
-            before: shrink::describe(&setup.troubles),
-            after: shrink::describe(&minimal.troubles),
+            before: shrink::describe(&setup.faults),
+            after: shrink::describe(&minimal.faults),
             runs,
             figure: replay::figure(&Chart::new("least", caption, lanes)),
         })
@@ -334,7 +334,7 @@ pub(crate) static DOWNTIME: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "which coast could not write, for how long, and what would have ended that sooner?",
     },
-    measure: |e| e.outcome.down(),
+    measure: |e| e.outcome.downtime(),
     to_number: Time::as_secs,
     unit: "s",
     format: |value, _| seconds(value),
@@ -349,7 +349,7 @@ pub(crate) static STRANDED: Metric<Measured, u32> = Metric {
         success_share: false,
         ask: "for how long did the old primary keep acknowledging writes that the replica never received?",
     },
-    measure: |e| e.outcome.stranded_each().round() as u32,
+    measure: |e| e.outcome.stranded_per_run().round() as u32,
     to_number: f64::from,
     unit: "",
     format: |n, _| writes(f64::from(n)),
@@ -370,7 +370,7 @@ pub(crate) static BOTH_COASTS: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "when did one side start accepting writes, and when did the other stop?",
     },
-    measure: |e| e.outcome.both,
+    measure: |e| e.outcome.longest_overlap,
     to_number: Time::as_secs,
     unit: "s",
     format: |value, _| seconds(value),
@@ -385,7 +385,7 @@ pub(crate) static FREEZES: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "what is a freeze meant to prevent, and could that have happened in this partition?",
     },
-    measure: |e| e.outcome.freezes_each(),
+    measure: |e| e.outcome.freezes_per_run(),
     to_number: |n| n,
     unit: "",
     format: |n, _| format!("{n:.1}"),
@@ -400,7 +400,7 @@ pub(crate) static PROMOTIONS: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "what had improved between one promotion and the next?",
     },
-    measure: |e| e.outcome.promotions_each(),
+    measure: |e| e.outcome.promotions_per_run(),
     to_number: |n| n,
     unit: "",
     format: |n, _| format!("{n:.1}"),

@@ -102,8 +102,8 @@ impl AttackOutcome for Outcome {
             Condition {
                 key: "unrenewed",
                 name: "longest time without a renewal",
-                value: target.unrenewed.as_secs(),
-                required: at_least(System::default().term.as_secs()),
+                value: target.max_renewal_age.as_secs(),
+                required: at_least(System::default().lease_duration.as_secs()),
                 unit: "s",
                 decimals: 1,
             },
@@ -163,11 +163,11 @@ impl AttackOutcome for Outcome {
 /// Sets up the attack against the target and the control.
 fn sides(attack: &Attack, seed: u64) -> [Side<SystemRun>; 2] {
     let system = System {
-        strikes: Some(attack.pauses_at),
-        lasts: attack.pauses_for,
+        fault_start: Some(attack.pauses_at),
+        fault_duration: attack.pauses_for,
         delay: attack.delay,
-        tail: false,
-        prepares: secs(1),
+        is_heavy_tailed: false,
+        preparation_time: secs(1),
         incidents: 1,
         ..System::default()
     };
@@ -194,7 +194,7 @@ static DIAGNOSES: &[Diagnosis<Outcome>] = &[
     },
     Diagnosis {
         misconception: Some("whoever_wakes_writes"),
-        applies: |Outcome { target, .. }| target.read.is_some() && target.stopped <= target.strikes,
+        applies: |Outcome { target, .. }| target.read.is_some() && target.stopped <= target.fault_start,
         assumes: "a holder always writes again when it resumes",
         instead: |_| {
             "the lease changed hands, but the first worker checked its clock when it resumed, and sent no more writes"
@@ -238,9 +238,9 @@ fn what_happened(outcome: &Outcome) -> String {
 
 /// Explains how close the second worker came to acquiring the lease.
 fn why_no_handover(Outcome { target, .. }: &Outcome) -> String {
-    let (gap, term) = (format_time(target.unrenewed), System::default().term);
-    if target.unrenewed < term {
-        let missing = (term - target.unrenewed).as_secs();
+    let (gap, term) = (format_time(target.max_renewal_age), System::default().lease_duration);
+    if target.max_renewal_age < term {
+        let missing = (term - target.max_renewal_age).as_secs();
         format!(
             "the lease never expired: the longest time between renewals was {gap}, which is {missing:.2} s too short"
         )

@@ -1,6 +1,6 @@
 //! Presents two policies in the same incidents, for the lab and for replays.
 
-use crate::system::{Incident, System, SystemRun, Totals, Trouble};
+use crate::system::{Incident, IncidentKind, System, SystemRun, Totals};
 use design_kit::comparison::Side;
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;
@@ -95,10 +95,10 @@ impl Pair {
     /// and end differently with the second policy.
     pub(crate) fn example_incident(&self) -> Option<[Incident; 2]> {
         let [first, second] = self.sides.each_ref().map(|side| side.run.incidents());
-        let term = self.sides[0].run.system.term;
+        let term = self.sides[0].run.system.lease_duration;
         let both = first.into_iter().zip(second).map(<[Incident; 2]>::from);
         both.min_by_key(|[first, second]| {
-            let is_readable = (term + secs(5)..term + secs(20)).contains(&first.lasts);
+            let is_readable = (term + secs(5)..term + secs(20)).contains(&first.fault_duration);
             (
                 !first.is_corrupted(),
                 first.granted.is_none(),
@@ -116,8 +116,8 @@ impl Pair {
                  downtime, and {} orders are sent without the lease.",
                 self.sides[i].name,
                 number(t.corrupted_percent(), 1, "%"),
-                number(t.idle_each().as_secs(), 1, "s"),
-                number(t.orders_each(), 1, "")
+                number(t.downtime_per_incident().as_secs(), 1, "s"),
+                number(t.orders_per_incident(), 1, "")
             )
         })
     }
@@ -137,14 +137,20 @@ impl Pair {
                 ),
                 (
                     Axis::Performance,
-                    Fact::new("idle", "Downtime per incident", t.idle_each().as_secs(), "s", 1),
+                    Fact::new(
+                        "idle",
+                        "Downtime per incident",
+                        t.downtime_per_incident().as_secs(),
+                        "s",
+                        1,
+                    ),
                 ),
                 (
                     Axis::Cost,
                     Fact::new(
                         "orders",
                         "Orders without the lease per incident",
-                        t.orders_each(),
+                        t.orders_per_incident(),
                         "",
                         2,
                     ),
@@ -167,7 +173,7 @@ impl Pair {
             rows: vec![
                 row("incidents", |t| t.incidents),
                 row("with a failover", |t| t.handed_over),
-                row("with a corrupted list", |t| t.spoilt),
+                row("with a corrupted list", |t| t.corrupted),
                 row("orders without the lease", |t| t.orders),
             ],
         }
@@ -187,7 +193,7 @@ pub(crate) fn describe(i: &Incident) -> String {
     let late = i.late.map_or_else(
         || "no write from the first worker arrived after that read".into(),
         |late| {
-            let fate = if late.taken { "accepted" } else { "rejected" };
+            let fate = if late.accepted { "accepted" } else { "rejected" };
             format!(
                 "a write from the first worker arrived at {} and was {fate}",
                 at(late.arrived)
@@ -200,24 +206,28 @@ pub(crate) fn describe(i: &Incident) -> String {
 /// Draws an incident's timeline, with only the messages that decide its outcome.
 fn diagram(figure: SpaceTime, system: &System, i: &Incident) -> SpaceTime {
     let s = |time: Time| (time - i.begins).as_secs();
-    let (strikes, over, latency) = (s(i.strikes), s(i.strikes + i.lasts), system.network.as_secs());
+    let (fault_start, over, latency) = (
+        s(i.fault_start),
+        s(i.fault_start + i.fault_duration),
+        system.network.as_secs(),
+    );
     let last = [i.wrote, i.late.map(|late| late.arrived)].into_iter().flatten().map(s);
     let end = last.fold(over, f64::max) + 3.0;
     let mut figure = figure
         .window(0.0, end)
         .span(0, 0.0, s(i.stopped).min(end), Span::Leads, "active");
-    figure = match system.trouble {
-        Trouble::Pause => figure.span(0, strikes, over, Span::Stopped, "paused"),
-        Trouble::Crash => figure.span(0, strikes, end, Span::Down, "crashed"),
-        Trouble::Away => figure.span(1, strikes, over, Span::Down, "no leader"),
-        Trouble::Cut => figure.mark(0, strikes, "partitioned").mark(0, over, "reconnected"),
-        Trouble::Held => figure.mark(0, strikes, "delay begins"),
+    figure = match system.fault {
+        IncidentKind::Pause => figure.span(0, fault_start, over, Span::Stopped, "paused"),
+        IncidentKind::Crash => figure.span(0, fault_start, end, Span::Down, "crashed"),
+        IncidentKind::Outage => figure.span(1, fault_start, over, Span::Down, "no leader"),
+        IncidentKind::Partition => figure.mark(0, fault_start, "partitioned").mark(0, over, "reconnected"),
+        IncidentKind::Delay => figure.mark(0, fault_start, "delay begins"),
     };
     let Some(granted) = i.granted.map(s) else {
         return figure.span(1, 0.0, end, Span::Leads, "lease 1");
     };
     figure = figure
-        .span(1, 0.0, s(i.renewed + system.term), Span::Leads, "lease 1")
+        .span(1, 0.0, s(i.renewed + system.lease_duration), Span::Leads, "lease 1")
         .span(1, granted, end, Span::Leads, "lease 2")
         .message(0, s(i.renewed) - latency, 1, Some(s(i.renewed)), "last renewal")
         .message(1, granted, 2, Some(granted + latency), "");
@@ -233,7 +243,7 @@ fn diagram(figure: SpaceTime, system: &System, i: &Incident) -> SpaceTime {
     match i.late {
         Some(late) => figure
             .message(0, s(late.sent), 3, Some(s(late.arrived)), "write 1")
-            .mark(3, s(late.arrived), if late.taken { "accepted" } else { "rejected" }),
+            .mark(3, s(late.arrived), if late.accepted { "accepted" } else { "rejected" }),
         None => figure,
     }
 }

@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
 use crate::policy::{Answer, Fence, Rule};
-use crate::system::Trouble;
+use crate::system::IncidentKind;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 use sim::Time;
 
@@ -29,7 +29,7 @@ impl BuiltInPolicy {
         let fence = match self {
             Self::Trust | Self::Clock => Fence::None,
             Self::Token | Self::ClockAndToken => Fence::Writes,
-            Self::ClockAndTokenFirst => Fence::First,
+            Self::ClockAndTokenFirst => Fence::ReadsAndWrites,
         };
         Rule::new(if self.checks_clock() { deadline } else { Time::MAX }, fence).boxed()
     }
@@ -47,12 +47,12 @@ const POLICIES: &[ChoiceOption<BuiltInPolicy>] = &[
     },
 ];
 
-const FAULTS: &[ChoiceOption<Trouble>] = &[
-    ChoiceOption { value: Trouble::Pause, word: "pause", label: "holder pauses" },
-    ChoiceOption { value: Trouble::Held, word: "held", label: "messages delayed" },
-    ChoiceOption { value: Trouble::Cut, word: "cut", label: "holder partitioned" },
-    ChoiceOption { value: Trouble::Crash, word: "crash", label: "holder crashes" },
-    ChoiceOption { value: Trouble::Away, word: "away", label: "lock service outage" },
+const FAULTS: &[ChoiceOption<IncidentKind>] = &[
+    ChoiceOption { value: IncidentKind::Pause, word: "pause", label: "holder pauses" },
+    ChoiceOption { value: IncidentKind::Delay, word: "held", label: "messages delayed" },
+    ChoiceOption { value: IncidentKind::Partition, word: "cut", label: "holder partitioned" },
+    ChoiceOption { value: IncidentKind::Crash, word: "crash", label: "holder crashes" },
+    ChoiceOption { value: IncidentKind::Outage, word: "away", label: "lock service outage" },
 ];
 
 /// The value of [`FAULT_START`] that selects a random time.
@@ -107,12 +107,12 @@ pub(crate) const COMPARED_WITH: ChoiceKnob<BuiltInPolicy> = ChoiceKnob {
     special_phrases: &[],
 };
 
-pub(crate) const FAULT: ChoiceKnob<Trouble> = ChoiceKnob {
+pub(crate) const FAULT: ChoiceKnob<IncidentKind> = ChoiceKnob {
     name: "fault",
     label: "Fault",
     kind: KnobKind::Setting,
     options: FAULTS,
-    default: Trouble::Pause,
+    default: IncidentKind::Pause,
     help: "A partitioned holder can't reach the lock service or the store, but its orders still reach the couriers.",
     phrase: "the fault type is {}",
     special_phrases: &[],

@@ -40,16 +40,16 @@ fn start(values: &KnobValues, seed: u64) -> Box<dyn LabRun> {
 pub(crate) fn system(values: &KnobValues) -> System {
     let fault_start = values.get(&knobs::FAULT_START);
     System {
-        term: seconds(values.get(&knobs::LEASE_DURATION)),
-        between: seconds(values.get(&knobs::CHECK_TO_WRITE) / 1e3),
-        prepares: seconds(values.get(&knobs::PREPARATION_TIME)),
-        trouble: values.get(&knobs::FAULT),
-        lasts: seconds(values.get(&knobs::FAULT_DURATION)),
-        tail: values.get(&knobs::DURATIONS_VARY),
+        lease_duration: seconds(values.get(&knobs::LEASE_DURATION)),
+        check_to_write: seconds(values.get(&knobs::CHECK_TO_WRITE) / 1e3),
+        preparation_time: seconds(values.get(&knobs::PREPARATION_TIME)),
+        fault: values.get(&knobs::FAULT),
+        fault_duration: seconds(values.get(&knobs::FAULT_DURATION)),
+        is_heavy_tailed: values.get(&knobs::DURATIONS_VARY),
         delay: seconds(values.get(&knobs::MESSAGE_DELAY)),
-        strikes: (fault_start > RANDOM_START).then(|| seconds(fault_start)),
-        slow: values.get(&knobs::CLOCK_DRIFT) / 100.0,
-        ahead: seconds(values.get(&knobs::CLOCK_SKEW)),
+        fault_start: (fault_start > RANDOM_START).then(|| seconds(fault_start)),
+        clock_drift: values.get(&knobs::CLOCK_DRIFT) / 100.0,
+        clock_skew: seconds(values.get(&knobs::CLOCK_SKEW)),
         clock_stops: values.get(&knobs::CLOCK_STOPS),
         incidents: values.get(&knobs::INCIDENTS) as usize,
         ..System::default()

@@ -24,7 +24,7 @@ fn caused_corruption(cause: &str, e: &Evidence) -> String {
 fn rejected_current_holder(e: &Evidence) -> String {
     format!(
         "the store rejected {:.1} requests per incident from the current holder",
-        e.totals.rejected_each()
+        e.totals.rejected_per_incident()
     )
 }
 
@@ -42,7 +42,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
     Misconception {
         key: "a_look_is_enough",
         signature: |e, unmet| {
-            *unmet == CORRUPTED && e.probes.accepts_stale_after_write && deadline(e) <= e.scenario.system.term
+            *unmet == CORRUPTED && e.probes.accepts_stale_after_write && deadline(e) <= e.scenario.system.lease_duration
         },
         assumes: "nothing can happen between the clock check and the write",
         instead: |e| {
@@ -59,7 +59,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 && e.probes.accepts_stale_after_read
                 && !e.probes.accepts_stale_after_write
                 && !e.probes.trusts_sender_clock
-                && e.totals.corrupted_before_first_write == e.totals.spoilt
+                && e.totals.corrupted_before_first_write == e.totals.corrupted
         },
         assumes: "the store knows about a new holder as soon as the lease changes hands",
         instead: |e| {
@@ -86,7 +86,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 let rejected = rejected_current_holder(e);
                 return format!("{rejected}; it would reject a holder whose clock is wrong by a minute");
             }
-            let skew = e.scenario.system.ahead.as_secs();
+            let skew = e.scenario.system.clock_skew.as_secs();
             let cause = format!(
                 "the store accepted writes whose lease appeared to be valid, but the sender's clock was {skew:.0} s \
                  ahead"
@@ -121,7 +121,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "the holder skipped {:.1} rounds per incident, although the other worker could not have acquired \
                  the lease; {}",
-                e.totals.skipped_each(),
+                e.totals.skipped_per_incident(),
                 holder_behaviour(e)
             )
         },
@@ -137,7 +137,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
             format!(
                 "no rejection reached the holder during the partition, and it sent {:.1} orders per incident without \
                  the lease",
-                e.totals.orders_each()
+                e.totals.orders_per_incident()
             )
         },
         ask: "which of the holder's actions go through the store?",
@@ -147,9 +147,10 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
         signature: |e, unmet| {
             let system = &e.scenario.system;
             // The deadline would be safe on an accurate clock, but is too long on this one.
-            let needs_accurate_clock = system.term.scale(1.0 - system.slow)..=system.term + ROUND;
+            let needs_accurate_clock =
+                system.lease_duration.scale(1.0 - system.clock_drift)..=system.lease_duration + ROUND;
             *unmet == ORDERS_WITHOUT_LEASE
-                && system.slow > 0.0
+                && system.clock_drift > 0.0
                 && needs_accurate_clock.contains(&deadline(e))
                 && e.probes.resumes.is_none()
         },
@@ -159,7 +160,7 @@ pub(crate) static OPERATE: &[Misconception<Evidence>] = &[
                 "the holder kept sending orders after the lease had changed hands; {}, and on this slow clock that \
                  takes {}",
                 holder_behaviour(e),
-                format_time(deadline(e).scale(1.0 / (1.0 - e.scenario.system.slow)))
+                format_time(deadline(e).scale(1.0 / (1.0 - e.scenario.system.clock_drift)))
             )
         },
         ask: "when the lease expires, how much elapsed time does a slow clock show?",

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
 use crate::knobs;
-use crate::system::Trouble;
+use crate::system::IncidentKind;
 use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const PARTITION: &[(&str, &str)] = &[("fault", "cut"), ("lasts", "40"), ("tail", "no")];
@@ -64,9 +64,9 @@ fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
             knobs::DEADLINE.name,
             policies.iter().any(|policy| policy.checks_clock()),
         ),
-        (knobs::CLOCK_STOPS.name, fault == Trouble::Pause),
-        (knobs::MESSAGE_DELAY.name, fault == Trouble::Pause),
-        (knobs::FAULT_DURATION.name, fault != Trouble::Crash),
-        (knobs::DURATIONS_VARY.name, fault != Trouble::Crash),
+        (knobs::CLOCK_STOPS.name, fault == IncidentKind::Pause),
+        (knobs::MESSAGE_DELAY.name, fault == IncidentKind::Pause),
+        (knobs::FAULT_DURATION.name, fault != IncidentKind::Crash),
+        (knobs::DURATIONS_VARY.name, fault != IncidentKind::Crash),
     ]
 }

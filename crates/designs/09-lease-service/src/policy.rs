@@ -52,14 +52,14 @@ pub enum Fence {
     /// Writes only.
     Writes,
     /// Writes, and also a new holder's read.
-    First,
+    ReadsAndWrites,
 }
 
 /// A built-in policy.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Rule {
     /// The self-fencing deadline: the holder stops after this long without a successful renewal.
-    pub gives_up: Time,
+    pub deadline: Time,
     /// How the store checks tokens.
     pub fence: Fence,
     highest: u64,
@@ -67,8 +67,8 @@ pub struct Rule {
 
 impl Rule {
     /// Creates a policy for a holder and a store.
-    pub const fn new(gives_up: Time, fence: Fence) -> Rule {
-        Rule { gives_up, fence, highest: 0 }
+    pub const fn new(deadline: Time, fence: Fence) -> Rule {
+        Rule { deadline, fence, highest: 0 }
     }
 
     /// Converts the policy to an `Answer`.
@@ -79,11 +79,11 @@ impl Rule {
 
 impl Policy for Rule {
     fn goes_on(&mut self, observation: &Observation) -> bool {
-        observation.silence < self.gives_up
+        observation.silence < self.deadline
     }
 
     fn accepts(&mut self, request: &Request) -> bool {
-        if self.fence == Fence::First || (self.fence, request.kind) == (Fence::Writes, Kind::Write) {
+        if self.fence == Fence::ReadsAndWrites || (self.fence, request.kind) == (Fence::Writes, Kind::Write) {
             self.highest = self.highest.max(request.number);
         }
         request.number >= self.highest

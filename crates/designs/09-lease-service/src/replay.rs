@@ -30,9 +30,9 @@ fn race(both: [Incident; 2]) -> (Time, Time) {
         .iter()
         .flat_map(|i| [i.granted, i.wrote, i.late.map(|late| late.arrived)])
         .flatten();
-    let Incident { strikes, lasts, ends, .. } = both[0];
-    let start = events.clone().min().unwrap_or(strikes);
-    let end = events.fold(strikes + lasts, Time::max);
+    let Incident { fault_start, fault_duration, ends, .. } = both[0];
+    let start = events.clone().min().unwrap_or(fault_start);
+    let end = events.fold(fault_start + fault_duration, Time::max);
     (start - MARGIN, (end + MARGIN).min(ends))
 }
 

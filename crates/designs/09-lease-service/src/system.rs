@@ -24,46 +24,46 @@ const MAX_PREPARATION_FACTOR: u64 = 6;
 
 /// The fault in each incident.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Trouble {
+pub enum IncidentKind {
     /// The holder's process pauses.
     Pause,
     /// The holder's messages are delayed.
-    Held,
+    Delay,
     /// The holder is partitioned from the lock service and the store, but can still reach the couriers.
-    Cut,
+    Partition,
     /// The holder crashes.
     Crash,
     /// The lock service has no leader.
-    Away,
+    Outage,
 }
 
 /// The system's configuration, including its fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct System {
     /// The lease duration.
-    pub term: Time,
+    pub lease_duration: Time,
     /// The interval at which each worker requests or renews the lease.
-    pub asks: Time,
+    pub renewal_interval: Time,
     /// The time from the holder's clock check to its write.
-    pub between: Time,
+    pub check_to_write: Time,
     /// The mean time from a successor's read to its first round.
-    pub prepares: Time,
+    pub preparation_time: Time,
     /// The mean one-way network latency.
     pub network: Time,
     /// The fault.
-    pub trouble: Trouble,
-    /// The fault's duration. If `tail` is set, this is the median.
-    pub lasts: Time,
+    pub fault: IncidentKind,
+    /// The fault's duration. If `is_heavy_tailed` is set, this is the median.
+    pub fault_duration: Time,
     /// Whether durations are heavy-tailed, so that faults twice as long are half as common.
-    pub tail: bool,
+    pub is_heavy_tailed: bool,
     /// How long the holder's messages are delayed after a pause.
     pub delay: Time,
     /// A fixed start time for the fault. Setting it removes all randomness.
-    pub strikes: Option<Time>,
+    pub fault_start: Option<Time>,
     /// The fraction by which the first worker's clock runs slow.
-    pub slow: f64,
+    pub clock_drift: f64,
     /// How far the first worker's clock is ahead.
-    pub ahead: Time,
+    pub clock_skew: Time,
     /// Whether the first worker's clock stops during a pause.
     pub clock_stops: bool,
     /// The number of incidents in a run.
@@ -73,18 +73,18 @@ pub struct System {
 impl Default for System {
     fn default() -> System {
         System {
-            term: secs(15),
-            asks: secs(2),
-            between: ms(100),
-            prepares: secs(2),
+            lease_duration: secs(15),
+            renewal_interval: secs(2),
+            check_to_write: ms(100),
+            preparation_time: secs(2),
             network: ms(1),
-            trouble: Trouble::Pause,
-            lasts: secs(10),
-            tail: true,
+            fault: IncidentKind::Pause,
+            fault_duration: secs(10),
+            is_heavy_tailed: true,
             delay: Time::ZERO,
-            strikes: None,
-            slow: 0.0,
-            ahead: Time::ZERO,
+            fault_start: None,
+            clock_drift: 0.0,
+            clock_skew: Time::ZERO,
             clock_stops: false,
             incidents: 1_000,
         }
@@ -93,13 +93,13 @@ impl Default for System {
 
 /// A write from the first worker that arrived after a later holder had read.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Late {
+pub struct LateWrite {
     /// When it was sent.
     pub sent: Time,
     /// When it arrived.
     pub arrived: Time,
     /// Whether the store accepted it.
-    pub taken: bool,
+    pub accepted: bool,
 }
 
 /// One incident's plan and outcome. Times are measured from the start of the run.
@@ -108,19 +108,18 @@ pub struct Incident {
     /// The reset that starts it.
     pub begins: Time,
     /// When the fault begins.
-    pub strikes: Time,
+    pub fault_start: Time,
     /// How long the fault lasts.
-    pub lasts: Time,
+    pub fault_duration: Time,
     /// The next reset.
     pub ends: Time,
     /// The time from the reset to the second worker's first request for the lease.
     offset: Time,
-    /// How long a successor prepares.
-    prepares: Time,
+    preparation_time: Time,
     /// The last renewal of the first worker's lease.
     pub renewed: Time,
     /// The greatest age of that renewal at which the lock service received a request, up to the handover.
-    pub(crate) unrenewed: Time,
+    pub(crate) max_renewal_age: Time,
     /// When the first worker sent its last write.
     pub stopped: Time,
     /// When the second worker got the lease.
@@ -130,11 +129,11 @@ pub struct Incident {
     /// When the second worker's first write was accepted.
     pub wrote: Option<Time>,
     /// The first late write that was accepted, or else the first late write.
-    pub late: Option<Late>,
+    pub late: Option<LateWrite>,
     /// Orders sent after the lease had passed to the other worker.
     pub orders: u64,
     /// Downtime, during which the list was not being written on schedule.
-    pub idle: Time,
+    pub downtime: Time,
     /// Whether it ended with nobody writing the list.
     unrecovered: bool,
     /// Requests with the newest token that the store rejected.
@@ -150,13 +149,13 @@ pub struct Incident {
 impl Incident {
     /// Whether the store accepted a late write.
     pub fn is_corrupted(&self) -> bool {
-        self.late.is_some_and(|late| late.taken)
+        self.late.is_some_and(|late| late.accepted)
     }
 
     /// Whether the store accepted a late write before the second worker's first write.
     fn is_corrupted_before_first_write(&self) -> bool {
         self.late
-            .is_some_and(|late| late.taken && self.wrote.is_none_or(|wrote| late.arrived <= wrote))
+            .is_some_and(|late| late.accepted && self.wrote.is_none_or(|wrote| late.arrived <= wrote))
     }
 }
 
@@ -168,11 +167,11 @@ pub struct Totals {
     /// Incidents in which the second worker took over.
     pub handed_over: u64,
     /// Incidents in which a late write was accepted.
-    pub spoilt: u64,
+    pub corrupted: u64,
     /// Orders without the lease.
     pub orders: u64,
     /// Total downtime.
-    pub idle: Time,
+    pub downtime: Time,
     /// Incidents that ended with nobody writing the list.
     pub(crate) unrecovered: u64,
     /// Incidents in which a late write was accepted before the second worker's first write.
@@ -192,9 +191,9 @@ pub struct Totals {
 sim::merge!(Totals {
     incidents,
     handed_over,
-    spoilt,
+    corrupted,
     orders,
-    idle,
+    downtime,
     unrecovered,
     corrupted_before_first_write,
     with_orders,
@@ -207,27 +206,27 @@ sim::merge!(Totals {
 impl Totals {
     /// The percentage of incidents that corrupted the list.
     pub fn corrupted_percent(&self) -> f64 {
-        100.0 * ratio(self.spoilt, self.incidents)
+        100.0 * ratio(self.corrupted, self.incidents)
     }
 
     /// Orders without the lease per incident.
-    pub fn orders_each(&self) -> f64 {
+    pub fn orders_per_incident(&self) -> f64 {
         ratio(self.orders, self.incidents)
     }
 
     /// The current holder's rejected requests per incident.
-    pub(crate) fn rejected_each(&self) -> f64 {
+    pub(crate) fn rejected_per_incident(&self) -> f64 {
         ratio(self.rejected, self.incidents)
     }
 
     /// The current holder's skipped rounds per incident.
-    pub(crate) fn skipped_each(&self) -> f64 {
+    pub(crate) fn skipped_per_incident(&self) -> f64 {
         ratio(self.skipped, self.incidents)
     }
 
     /// Downtime per incident.
-    pub fn idle_each(&self) -> Time {
-        self.idle / self.incidents.max(1)
+    pub fn downtime_per_incident(&self) -> Time {
+        self.downtime / self.incidents.max(1)
     }
 }
 
@@ -252,33 +251,41 @@ impl System {
     fn plan(&self, seed: u64) -> Vec<Incident> {
         let (mut rng, mut begins) = (Stream::new(seed, u64::MAX), Time::ZERO);
         let incident = |_| {
-            let [strikes, offset, length] = [(); 3].map(|()| rng.unit());
-            let prepares = rng
-                .exponential(self.prepares)
-                .min(self.prepares * MAX_PREPARATION_FACTOR);
-            let (strikes, offset, prepares) = match self.strikes {
-                Some(at) => (at, self.asks, self.prepares),
+            let [fault_start, offset, length] = [(); 3].map(|()| rng.unit());
+            let preparation_time = rng
+                .exponential(self.preparation_time)
+                .min(self.preparation_time * MAX_PREPARATION_FACTOR);
+            let (fault_start, offset, preparation_time) = match self.fault_start {
+                Some(at) => (at, self.renewal_interval, self.preparation_time),
                 None => (
-                    secs(4) + self.asks.scale(strikes),
-                    ms(50) + self.asks.scale(offset),
-                    prepares,
+                    secs(4) + self.renewal_interval.scale(fault_start),
+                    ms(50) + self.renewal_interval.scale(offset),
+                    preparation_time,
                 ),
             };
-            let takes_over = self.term + self.asks;
-            let lasts = match self.trouble {
-                Trouble::Crash => takes_over + secs(1),
-                _ if self.tail => self.lasts.scale(0.5 / (1.0 - length).max(1e-6)).min(MAX_FAULT_DURATION),
-                _ => self.lasts,
+            let takes_over = self.lease_duration + self.renewal_interval;
+            let fault_duration = match self.fault {
+                IncidentKind::Crash => takes_over + secs(1),
+                _ if self.is_heavy_tailed => self
+                    .fault_duration
+                    .scale(0.5 / (1.0 - length).max(1e-6))
+                    .min(MAX_FAULT_DURATION),
+                _ => self.fault_duration,
             };
             // Leave time for a message that is delayed at the very end of the fault.
-            let held = match self.trouble {
-                Trouble::Held => lasts,
-                Trouble::Pause => self.delay * 2,
+            let held = match self.fault {
+                IncidentKind::Delay => fault_duration,
+                IncidentKind::Pause => self.delay * 2,
                 _ => Time::ZERO,
             };
-            let strikes = begins + strikes;
-            let ends = strikes + (lasts + held).max(takes_over) + prepares + self.asks + secs(2);
-            let incident = Incident { begins, strikes, lasts, ends, offset, prepares, ..Incident::default() };
+            let fault_start = begins + fault_start;
+            let ends = fault_start
+                + (fault_duration + held).max(takes_over)
+                + preparation_time
+                + self.renewal_interval
+                + secs(2);
+            let incident =
+                Incident { begins, fault_start, fault_duration, ends, offset, preparation_time, ..Incident::default() };
             begins = ends;
             incident
         };
@@ -286,7 +293,7 @@ impl System {
     }
 
     /// The faults to inject for an incident.
-    fn faults(&self, &Incident { strikes: from, lasts, ends, .. }: &Incident) -> Vec<Fault> {
+    fn faults(&self, &Incident { fault_start: from, fault_duration, ends, .. }: &Incident) -> Vec<Fault> {
         let fault = |who, what, lasting| Fault { who: FaultTarget::One(who), what, from, lasting };
         let held = |by, lasting| {
             fault(
@@ -295,24 +302,24 @@ impl System {
                 lasting,
             )
         };
-        match self.trouble {
-            Trouble::Pause => {
-                let mut faults = vec![fault(FIRST, FaultKind::Pause, lasts)];
-                faults.extend((self.delay > Time::ZERO).then(|| held(self.delay, lasts + self.delay)));
+        match self.fault {
+            IncidentKind::Pause => {
+                let mut faults = vec![fault(FIRST, FaultKind::Pause, fault_duration)];
+                faults.extend((self.delay > Time::ZERO).then(|| held(self.delay, fault_duration + self.delay)));
                 faults.extend(
                     self.clock_stops
-                        .then(|| fault(FIRST, FaultKind::ClockBehind { by: lasts }, ends - from)),
+                        .then(|| fault(FIRST, FaultKind::ClockBehind { by: fault_duration }, ends - from)),
                 );
                 faults
             }
-            Trouble::Held => vec![held(lasts, lasts)],
-            Trouble::Cut => vec![fault(
+            IncidentKind::Delay => vec![held(fault_duration, fault_duration)],
+            IncidentKind::Partition => vec![fault(
                 FIRST,
                 FaultKind::Cut { to: FaultTarget::Some(vec![SERVICE, STORE]) },
-                lasts,
+                fault_duration,
             )],
-            Trouble::Crash => vec![fault(FIRST, FaultKind::Crash, lasts)],
-            Trouble::Away => vec![fault(SERVICE, FaultKind::Crash, lasts)],
+            IncidentKind::Crash => vec![fault(FIRST, FaultKind::Crash, fault_duration)],
+            IncidentKind::Outage => vec![fault(SERVICE, FaultKind::Crash, fault_duration)],
         }
     }
 }
@@ -340,7 +347,7 @@ impl DerefMut for SystemRun {
 impl SystemRun {
     /// Sets up a run. Each worker and the store get their own instance of the policy.
     pub fn new(system: &System, policy: &dyn Fn() -> Answer, seed: u64) -> SystemRun {
-        let network = match system.strikes {
+        let network = match system.fault_start {
             Some(_) => Dist::Constant(system.network),
             None => Dist::Uniform(system.network / 2, system.network * 3 / 2 + us(1)),
         };
@@ -350,13 +357,13 @@ impl SystemRun {
         let record = Rc::new(RefCell::new(Record { incidents, ..Record::default() }));
         let worker = |name| Worker::new(name, *system, policy(), record.clone());
         sim.add(worker("first").into());
-        sim.add(LockService::new(system.term, record.clone()).into());
+        sim.add(LockService::new(system.lease_duration, record.clone()).into());
         sim.add(worker("second").into());
         sim.add(Store::new(policy(), record.clone()).into());
         (0..4).for_each(|node| sim.set_clock(node, Clock { ahead: CLOCK_START, drift_ppm: 0.0 }));
         sim.set_clock(
             FIRST,
-            Clock { ahead: CLOCK_START + system.ahead, drift_ppm: -1e6 * system.slow },
+            Clock { ahead: CLOCK_START + system.clock_skew, drift_ppm: -1e6 * system.clock_drift },
         );
         SystemRun { simulation: Simulation::new(sim), system: *system }
     }
@@ -381,9 +388,9 @@ impl SystemRun {
             totals.merge(&Totals {
                 incidents: 1,
                 handed_over: i.granted.is_some().into(),
-                spoilt: i.is_corrupted().into(),
+                corrupted: i.is_corrupted().into(),
                 orders: i.orders,
-                idle: i.idle,
+                downtime: i.downtime,
                 unrecovered: i.unrecovered.into(),
                 corrupted_before_first_write: i.is_corrupted_before_first_write().into(),
                 with_orders: (i.orders > 0).into(),

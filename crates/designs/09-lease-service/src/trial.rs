@@ -58,7 +58,7 @@ impl Experiment for Measured {
     }
 
     fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
-        self.probes = Probes::of(answer, system.term);
+        self.probes = Probes::of(answer, system.lease_duration);
     }
 
     fn example(run: &FailedRun<'_, Measured>) -> Option<Draft> {
@@ -67,7 +67,7 @@ impl Experiment for Measured {
 
     fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
         let side = |name, policy| Side { name, run: SystemRun::new(&scenario.system, policy, seed) };
-        let clock_check = || BuiltInPolicy::Clock.build(scenario.system.term);
+        let clock_check = || BuiltInPolicy::Clock.build(scenario.system.lease_duration);
         crate::replay::replay(|| Pair::new([side("your policy", answer), side("clock check", &clock_check)]))
     }
 
@@ -137,7 +137,7 @@ pub(crate) static DOWNTIME: Metric<Measured, Time> = Metric {
         success_share: false,
         ask: "which worker held the lease during the downtime, and what stopped it from writing?",
     },
-    measure: |e| e.totals.idle_each(),
+    measure: |e| e.totals.downtime_per_incident(),
     to_number: Time::as_secs,
     unit: "s",
     format: |value, _| format_time(value),
@@ -153,7 +153,7 @@ pub(crate) static ORDERS_WITHOUT_LEASE: Metric<Measured, f64> = Metric {
         ask: "when does the lock service give the lease to the other worker, and what does the former holder know at \
               that moment?",
     },
-    measure: |e| e.totals.orders_each(),
+    measure: |e| e.totals.orders_per_incident(),
     to_number: |value| value,
     unit: "",
     format: |value, _| format!("{value:.1}"),

@@ -4,7 +4,7 @@
 mod diagnoses;
 
 use crate::comparison::{A, B, Pair};
-use crate::sizing::{Fault, on_the_table};
+use crate::sizing::{Fault, designs_in_brief};
 use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals, not_current, until_well};
 use crate::{FOLDER, trial};
 use design_kit::Comparison;
@@ -265,7 +265,7 @@ pub(crate) fn scaled(card: &Card, factor: f64) -> Card {
 
 /// Both proposals under a card.
 pub(crate) fn scenarios(card: &Card) -> [Scenario; 2] {
-    on_the_table().map(|choice| {
+    designs_in_brief().map(|choice| {
         let s = Scenario::new(choice, card.fault, card.seconds);
         Scenario { load: card.load.fraction(), end: s.until + RUN_ON, ..s }
     })

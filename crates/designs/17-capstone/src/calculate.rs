@@ -1,7 +1,7 @@
 //! Step `calculate`: checks the formulas that derive a system's availability, latency and cost from its components.
 
 use crate::FOLDER;
-use crate::sizing::{Fault, on_the_table};
+use crate::sizing::{Fault, designs_in_brief};
 use crate::system::{HIT, Scenario};
 use crate::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
@@ -270,7 +270,7 @@ pub fn of_misses(f: OfMisses) -> Formula {
     };
     let by_hand = |overall: f64, hits: f64| 100.0 * (1.0 - (100.0 - overall) / (100.0 - hits));
     // Put all of proposal A's simulated reads in one histogram, and find its p99 among the misses.
-    let t = pooled(&Scenario::new(on_the_table()[0], Fault::Nothing, 20), 1);
+    let t = pooled(&Scenario::new(designs_in_brief()[0], Fault::Nothing, 20), 1);
     let mut all = Latencies::new();
     all.merge(&t.misses);
     for _ in 0..t.hits as u64 {

@@ -2,7 +2,7 @@
 
 use crate::misconceptions;
 use crate::settings::SETTINGS;
-use crate::sizing::{Choice, Fault, on_the_table};
+use crate::sizing::{Choice, Fault, designs_in_brief};
 use crate::system::Totals;
 use crate::trial::{READ_SUCCESS_RATE, tried};
 use design_kit::experiment::ScenarioSpec;
@@ -25,7 +25,7 @@ pub type Scenario = ChoiceScenario<Plan, Totals>;
 
 fn scenario(select: fn(Plan) -> Choice, key: &'static str, description: &'static str, fault: Fault) -> Scenario {
     // The learner's choice replaces this one before the run.
-    let system = tried(on_the_table()[0], fault);
+    let system = tried(designs_in_brief()[0], fault);
     let spec = ScenarioSpec { key, description, knobs: "", system };
     let scenario = design_kit::trial::Scenario { spec, misconceptions: misconceptions::CHOOSE, select };
     ChoiceScenario { scenario, settings: SETTINGS }

@@ -2,7 +2,7 @@
 
 use crate::lab::LAB;
 use crate::prices;
-use crate::sizing::{Choice, Fault, Proposal, World, on_the_table};
+use crate::sizing::{Choice, Fault, Proposal, World, designs_in_brief};
 use crate::system::{PartitionRun, Scenario};
 use design_kit::lab::{Fact, worksheet_answers};
 use models::composition::at_least;
@@ -10,7 +10,7 @@ use sim::secs;
 
 /// The facts that answer the worksheet's questions.
 pub fn answers() -> Vec<Fact> {
-    let (world, [a, _]) = (World::default(), on_the_table());
+    let (world, [a, _]) = (World::default(), designs_in_brief());
     let month = world.month(&a).0;
     let out = prices::out_to_the_internet(world.answers_of_a_month()).0;
     let mut all = worksheet_answers(&LAB);
@@ -34,7 +34,7 @@ pub fn answers() -> Vec<Fact> {
 /// in different seconds and cover the poll interval evenly. A partition gets about 21 scans in half a second, so one
 /// sample is off by about 5, and the mean by about 1%.
 pub(crate) fn stranded() -> f64 {
-    let steady = Scenario::new(on_the_table()[1], Fault::Nothing, 60);
+    let steady = Scenario::new(designs_in_brief()[1], Fault::Nothing, 60);
     let interval = steady.world.poll + steady.world.poll.scale(1.0 / MOMENTS as f64);
     let mut sum = 0.0;
     for seed in judge::pool::seeds(STRANDED_RUNS) {
@@ -56,7 +56,7 @@ const AVAILABILITIES: (f64, f64, f64, f64) = (99.9, 99.95, 99.9, 99.99);
 
 /// All of the design's facts.
 pub fn all() -> Vec<Fact> {
-    let (world, [a, b]) = (World::default(), on_the_table());
+    let (world, [a, b]) = (World::default(), designs_in_brief());
     let mut all = answers();
     for (key, what, paid) in world.bill(&a) {
         all.push(Fact::new(&format!("{key}_a"), what, paid.0, "", 0));

@@ -1,6 +1,6 @@
 //! The debrief's static figures, simulated with the same seed as the facts.
 
-use crate::sizing::{Choice, Fault, on_the_table};
+use crate::sizing::{Choice, Fault, designs_in_brief};
 use crate::system::{PartitionRun, Scenario, Slice, over_time};
 use design_kit::lab::SEED;
 use figures::{About, Drawing, TimeSeries};
@@ -30,7 +30,7 @@ fn zone_outage() -> TimeSeries {
     static RUNS: OnceLock<[Vec<(f64, f64)>; 2]> = OnceLock::new();
     let runs = RUNS.get_or_init(|| {
         [1, 2].map(|cache_copies| {
-            let run = run(Choice { cache_copies, ..on_the_table()[0] }, Fault::Zone, 400, 1.0);
+            let run = run(Choice { cache_copies, ..designs_in_brief()[0] }, Fault::Zone, 400, 1.0);
             over_time(run.slices(), |window| Some(100.0 * window.answered()?))
         })
     });
@@ -54,7 +54,7 @@ fn network_partition() -> TimeSeries {
     let runs = RUNS.get_or_init(|| {
         [1.0, 2.0].map(|apply_factor| {
             over_time(
-                run(on_the_table()[1], Fault::NetworkPartition, 60, apply_factor).slices(),
+                run(designs_in_brief()[1], Fault::NetworkPartition, 60, apply_factor).slices(),
                 Slice::oldest,
             )
         })

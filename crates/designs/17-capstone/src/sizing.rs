@@ -93,7 +93,7 @@ pub struct Choice {
 }
 
 /// Both designs as proposed.
-pub fn on_the_table() -> [Choice; 2] {
+pub fn designs_in_brief() -> [Choice; 2] {
     Proposal::BOTH.map(|proposal| Choice { proposal, partitions: 70, cache_copies: 1 })
 }
 

@@ -4,7 +4,7 @@ use crate::FOLDER;
 use crate::comparison::{Pair, format_time};
 use crate::knobs::{FAULT_DURATION, LOAD};
 use crate::lab::settings_for;
-use crate::sizing::{Choice, Fault, Proposal, on_the_table};
+use crate::sizing::{Choice, Fault, Proposal, designs_in_brief};
 use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals};
 use design_kit::comparison::{ReportedPhase, SideNames};
 use design_kit::divergence::{Series, Signal, Worse};
@@ -24,7 +24,7 @@ pub type Evidence = design_kit::experiment::Evidence<Totals>;
 
 /// The monthly bill, as a percentage of the bill for B as proposed.
 fn relative_bill(e: &Evidence) -> Percent {
-    let ([_, b], Scenario { world, choice, .. }) = (on_the_table(), &e.scenario.system);
+    let ([_, b], Scenario { world, choice, .. }) = (designs_in_brief(), &e.scenario.system);
     Percent::of(world.month(choice).0 / world.month(&b).0)
 }
 
@@ -91,7 +91,7 @@ impl Experiment for Totals {
             caption: format!("Reads and scans that arrived in the measurement period, {description}"),
         };
         let yours = simulated(&scenario.system);
-        let [a, b] = on_the_table();
+        let [a, b] = designs_in_brief();
         let (legend, label, other) = match yours.choice.proposal {
             Proposal::Zones => ("B as proposed", "proposal B as proposed", b),
             Proposal::Regions => ("A as proposed", "proposal A as proposed", a),

@@ -90,26 +90,26 @@ fn sole_value<'a>(name: &str, numbers: impl Iterator<Item = &'a str>) -> f64 {
 
 #[test]
 fn the_photo_store_matches_its_brief() {
-    use photo_store::sizing::{DISKS, Layout, PLANNED_BUSY, PROMISE, SOFTWARE, World, on_the_table};
+    use photo_store::sizing::{DISKS, Layout, MAX_UTILISATION, P99_SLO, SOFTWARE_COST, World, designs_in_brief};
     let (design, w) = (&photo_store::DESIGN, World::default());
     let tests = include_str!("../../../../exercises/01-photo-store/tests/step3_choose.rs");
     let p99 = |scenario| limit(&split_by_scenario(tests, scenario).0, "reads_p99", "at_most(ms(");
     // The lab has its own default for each of these.
     for (key, name, value) in [
         ("requests", "requests", w.requests),
-        ("hits", "hit_rate", w.hits.0),
-        ("fall", "fall", w.fall.0),
+        ("hits", "hit_rate", w.hit_rate.0),
+        ("fall", "fall", w.hit_rate_drop.0),
         ("images", "images", w.images / 1e6),
         ("image", "image_size", w.image.0 / 1e3),
         ("space", "space", w.space.as_tb()),
-        ("operation", "operation", 1e3 / w.disk_operations()),
+        ("operation", "operation", 1e3 / w.disk_iops()),
         ("lookups", "file_lookups", f64::from(w.file_lookups)),
         ("memory_price", "memory_price", w.memory_price.0),
         ("pods", "pods", w.pods),
     ] {
         gives(design, &[(key, value), (key, knob(design, name))]);
     }
-    for choice in on_the_table() {
+    for choice in designs_in_brief() {
         for (key, value) in [
             ("copies", f64::from(choice.copies)),
             ("machines", f64::from(choice.machines)),
@@ -121,15 +121,15 @@ fn the_photo_store_matches_its_brief() {
     let others = [
         ("stored", (w.image * w.images).as_tb()),
         ("disks", f64::from(DISKS)),
-        ("busy", 100.0 * PLANNED_BUSY),
+        ("busy", 100.0 * MAX_UTILISATION),
         ("inode", Layout::Files.index_of_a_photo().0),
         ("entry", Layout::Needles.index_of_a_photo().0),
         ("appliance", Layout::Files.machine().0),
         ("machine", Layout::Needles.machine().0),
-        ("software", SOFTWARE.0),
+        ("software", SOFTWARE_COST.0),
         ("peak", p99("photos_at_the_daily_peak")),
         ("promise", p99("photos_in_the_bad_hour")),
-        ("promise", PROMISE.as_ms()),
+        ("promise", P99_SLO.as_ms()),
     ];
     gives(design, &others);
 }
@@ -171,12 +171,12 @@ fn the_cache_matches_its_brief() {
     for s in [System::default(), lab_system("")] {
         let simulated = [
             ("rate", s.rate),
-            ("values", f64::from(s.values)),
+            ("values", f64::from(s.keys)),
             ("nodes", f64::from(s.nodes)),
-            ("lifetime", s.lifetime.as_secs()),
-            ("slots", s.slots as f64),
-            ("work", s.work.as_ms()),
-            ("patience", s.patience.as_secs()),
+            ("lifetime", s.ttl.as_secs()),
+            ("slots", s.concurrency as f64),
+            ("work", s.service_time.as_ms()),
+            ("patience", s.timeout.as_secs()),
         ];
         gives(&DESIGN, &simulated);
     }
@@ -184,19 +184,22 @@ fn the_cache_matches_its_brief() {
 
 #[test]
 fn the_pipeline_matches_its_brief() {
-    use backlogged_pipeline::system::{SOON, System};
+    use backlogged_pipeline::system::{INVOICE_SLO, System};
     use backlogged_pipeline::{DESIGN, internal::lab_system};
     for s in [System::default(), lab_system("")] {
         let simulated = [
             ("rate", s.rate),
             ("invoices", 100.0 * s.invoices),
             ("workers", s.workers as f64),
-            ("work", s.work.as_secs()),
-            ("useful", in_minutes(s.useful)),
+            ("work", s.processing_time.as_secs()),
+            ("useful", in_minutes(s.ttl)),
         ];
         gives(&DESIGN, &simulated);
     }
-    let others = [("soon", in_hours(SOON)), ("outage", in_minutes(lab_system("").outage))];
+    let others = [
+        ("soon", in_hours(INVOICE_SLO)),
+        ("outage", in_minutes(lab_system("").outage)),
+    ];
     gives(&DESIGN, &others);
 }
 
@@ -247,7 +250,7 @@ fn the_failovers_partitions_and_timeouts_match_its_brief() {
         ("long_cut", partition(choose::ledger_in_a_long_partition())),
         ("promote_after", knob(&DESIGN, "promote_after")),
         ("freeze_after", worksheet_setting(&DESIGN, "freeze_after")),
-        ("stranded_price", one_stranded.hurt()),
+        ("stranded_price", one_stranded.damage()),
     ];
     gives(&DESIGN, &simulated);
 }
@@ -256,8 +259,14 @@ fn the_failovers_partitions_and_timeouts_match_its_brief() {
 fn the_lease_service_matches_its_brief() {
     let s = lease_service::system::System::default();
     let round = lease_service::system::ROUND;
-    let seconds = [("term", s.term), ("asks", s.asks), ("pause", s.lasts)].map(|(key, time)| (key, time.as_secs()));
-    let ms = [("round", round), ("between", s.between), ("network", s.network)].map(|(key, time)| (key, time.as_ms()));
+    let seconds = [
+        ("term", s.lease_duration),
+        ("asks", s.renewal_interval),
+        ("pause", s.fault_duration),
+    ]
+    .map(|(key, time)| (key, time.as_secs()));
+    let ms = [("round", round), ("between", s.check_to_write), ("network", s.network)]
+        .map(|(key, time)| (key, time.as_ms()));
     gives(&lease_service::DESIGN, &[seconds, ms].concat());
     let gives_up = knob(&lease_service::DESIGN, "gives_up");
     gives(&lease_service::DESIGN, &[("gives_up", gives_up)]);

@@ -65,6 +65,6 @@ fn animating_a_run_does_not_change_its_results() {
     let mut watched = run();
     watched.segment(secs(1), ms(1_100));
     let (watched, plain) = (watched.finish().totals(), run().finish().totals());
-    assert_eq!(watched[1].users.quantile(0.99), plain[1].users.quantile(0.99));
+    assert_eq!(watched[1].latencies.quantile(0.99), plain[1].latencies.quantile(0.99));
     assert_eq!(watched[1].queries, plain[1].queries);
 }

@@ -18,7 +18,7 @@ const OBJECTIVES: [Expected<Measured>; 2] = [
         key: "p99_latency",
         unit: "ms",
         bound: Bound::AtMost(90.0),
-        measure: |e| e.phases.last().unwrap().users.quantile(0.99).as_ms(),
+        measure: |e| e.phases.last().unwrap().latencies.quantile(0.99).as_ms(),
     },
 ];
 

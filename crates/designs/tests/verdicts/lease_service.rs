@@ -16,13 +16,13 @@ const OBJECTIVES: [Expected<Measured>; 3] = [
         key: "corrupted",
         unit: "%",
         bound: Bound::AtMost(0.1),
-        measure: |e| 100.0 * (e.totals.spoilt as f64 / e.totals.incidents as f64),
+        measure: |e| 100.0 * (e.totals.corrupted as f64 / e.totals.incidents as f64),
     },
     Expected {
         key: "downtime",
         unit: "s",
         bound: Bound::AtMost(22.0),
-        measure: |e| (e.totals.idle / e.totals.incidents).as_secs(),
+        measure: |e| (e.totals.downtime / e.totals.incidents).as_secs(),
     },
     Expected {
         key: "orders_without_the_lease",
@@ -34,14 +34,14 @@ const OBJECTIVES: [Expected<Measured>; 3] = [
 
 /// Whether a built-in policy really has the misconception with this key.
 fn has_misconception(rule: Rule, key: &str) -> bool {
-    let never_stops = rule.gives_up == Time::MAX;
+    let never_stops = rule.deadline == Time::MAX;
     match key {
         "a_lock_held_is_held" => never_stops && rule.fence == Fence::None,
         "a_look_is_enough" => !never_stops && rule.fence == Fence::None,
         "the_first_write_is_soon_enough" => rule.fence == Fence::Writes,
         "the_store_stops_it" => never_stops && rule.fence != Fence::None,
         "a_second_is_a_second" => !never_stops,
-        "silence_means_loss" => rule.gives_up < secs(8),
+        "silence_means_loss" => rule.deadline < secs(8),
         // No built-in policy compares clocks or rejects a repeated token.
         _ => false,
     }
@@ -72,7 +72,7 @@ fn check_policies(cases: u32, rule: &Drawn<Rule>, answer: fn() -> Answer) {
         ][..],
     );
     let deadlines = prop_oneof![3 => (3_000..20_000_u64).prop_map(ms), 1 => Just(Time::MAX)];
-    let fences = select(&[Fence::None, Fence::Writes, Fence::First][..]);
+    let fences = select(&[Fence::None, Fence::Writes, Fence::ReadsAndWrites][..]);
     for_random(cases, (scenarios, deadlines, fences), |(scenario, deadline, fence)| {
         rule.set(Rule::new(deadline, fence));
         let report = scenario()
@@ -92,7 +92,7 @@ fn check_policies(cases: u32, rule: &Drawn<Rule>, answer: fn() -> Answer) {
 /// With the limit this near the value, some runs meet it and others miss it, and the tolerance decides the outcome.
 #[test]
 fn close_calls() {
-    let answer = || -> Answer { Rule::new(secs(10), Fence::First).boxed() };
+    let answer = || -> Answer { Rule::new(secs(10), Fence::ReadsAndWrites).boxed() };
     let judge = |limit| {
         operate::the_holder_pauses()
             .run(answer)
@@ -121,21 +121,21 @@ fn attacks() {
         ATTACK.set(Attack { pauses_at: ms(at), pauses_for: ms(pause), delay: ms(delay) });
         let report = attack::run(|| ATTACK.get()).report();
         let system = System {
-            strikes: Some(ms(at)),
-            lasts: ms(pause),
+            fault_start: Some(ms(at)),
+            fault_duration: ms(pause),
             delay: ms(delay),
-            tail: false,
-            prepares: secs(1),
+            is_heavy_tailed: false,
+            preparation_time: secs(1),
             incidents: 1,
             ..System::default()
         };
-        let [target, control] = [Fence::Writes, Fence::First].map(|fence| {
+        let [target, control] = [Fence::Writes, Fence::ReadsAndWrites].map(|fence| {
             let run = SystemRun::new(
                 &system,
                 &|| Rule::new(secs(10), fence).boxed(),
                 report.evidence.seeds[0],
             );
-            run.finish().totals().spoilt as f64
+            run.finish().totals().corrupted as f64
         });
         assert_eq!(
             observations(&report),

@@ -2,7 +2,7 @@
 
 use crate::answers::{Drawn, for_random};
 use crate::remeasure::{Expected, assert_report_is_true};
-use designs::look_aside_cache::rules::OneForAll;
+use designs::look_aside_cache::rules::Coalescing;
 use designs::look_aside_cache::system::Slice;
 use designs::look_aside_cache::trial::{Evidence, Measured};
 use designs::look_aside_cache::{Answer, at_least, at_most, ms, operate, percent};
@@ -10,7 +10,7 @@ use judge::Bound;
 
 /// A count in the measurement period, as a percentage of the requests.
 fn per_100_requests(e: &Evidence, count: fn(&Slice) -> u64) -> f64 {
-    let (from, to) = e.scenario.system.judged;
+    let (from, to) = e.scenario.system.measured_period;
     let counts = e.totals.span(from, to);
     count(&counts) as f64 / counts.requests as f64 * 100.0
 }
@@ -20,7 +20,7 @@ const OBJECTIVES: [Expected<Measured>; 2] = [
         key: "success_rate",
         unit: "%",
         bound: Bound::AtLeast(99.0),
-        measure: |e| per_100_requests(e, |counts| counts.served),
+        measure: |e| per_100_requests(e, |counts| counts.succeeded),
     },
     Expected {
         key: "queries",
@@ -33,10 +33,10 @@ const OBJECTIVES: [Expected<Measured>; 2] = [
 #[test]
 #[ignore = "slow: tries many random inputs"]
 fn policies() {
-    static POLICY: Drawn<OneForAll> = Drawn::new();
+    static POLICY: Drawn<Coalescing> = Drawn::new();
     let answer = || -> Answer { Box::new(POLICY.get()) };
     for_random(4, (100..10_000_u64, 1..120_u32), |(wait, limit)| {
-        POLICY.set(OneForAll { again: ms(wait), most: limit });
+        POLICY.set(Coalescing { requery_after: ms(wait), max_in_flight: limit });
         let report = operate::four_cold_nodes()
             .run(answer)
             .success_rate(at_least(percent(99)))

@@ -4,7 +4,7 @@ use crate::answers::{Drawn, for_random};
 use crate::formulas::Corrupter;
 use crate::remeasure::{Expected, assert_report_is_true, observations};
 use designs::retry_storm::rules::RetryUpTo;
-use designs::retry_storm::system::{Slice, System, SystemRun, Trouble};
+use designs::retry_storm::system::{Slice, Slowdown, System, SystemRun};
 use designs::retry_storm::trial::{Evidence, Measured};
 use designs::retry_storm::{Answer, Attack, Configuration, Settings};
 use designs::retry_storm::{at_least, at_most, attack, calculate, choose, ms, operate, percent, secs};
@@ -14,7 +14,7 @@ use proptest::sample::select;
 
 /// A count in the measurement period, as a percentage of the requests.
 fn per_100_requests(e: &Evidence, count: fn(&Slice) -> u64) -> f64 {
-    let (from, to) = e.scenario.system.system.judged;
+    let (from, to) = e.scenario.system.system.measured_period;
     let counts = e.totals.span(from, to);
     count(&counts) as f64 / counts.requests as f64 * 100.0
 }
@@ -36,7 +36,7 @@ const OBJECTIVES: [Expected<Measured>; 3] = [
         key: "latency_p99",
         unit: "ms",
         bound: Bound::AtMost(2_000.0),
-        measure: |e| e.totals.users.quantile(0.99).as_ms(),
+        measure: |e| e.totals.latencies.quantile(0.99).as_ms(),
     },
 ];
 
@@ -89,7 +89,7 @@ fn scaled_down(mut scenario: operate::Scenario) -> operate::Scenario {
     let system = &mut scenario.spec.system.system;
     system.processes /= 5;
     system.rate /= 5.0;
-    system.slots /= 5;
+    system.workers /= 5;
     scenario
 }
 
@@ -104,8 +104,8 @@ fn policies() {
         ][..],
     );
     let policies = (1..6_u32, 0..500_u64, 0..50_u32).prop_map(|(tries, backoff, budget)| RetryUpTo {
-        tries,
-        pause: ms(backoff),
+        max_attempts: tries,
+        initial_backoff: ms(backoff),
         budget: percent(budget),
     });
     for_random(8, (scenarios, policies), |(scenario, policy)| {
@@ -116,13 +116,16 @@ fn policies() {
 
 /// The mean success rate from 20 s to 30 s after an attack, in percent, with one retry and this retry budget.
 fn success_rate_after(attack: Attack, budget: u32, seeds: &[u64]) -> f64 {
-    let trouble = Trouble { lasting: attack.lasting, speed: attack.capacity_left.fraction(), ..Trouble::STALL };
-    let (from, to) = (trouble.over() + secs(20), trouble.over() + secs(30));
-    let system = System { rate: attack.requests_per_second, trouble: Some(trouble), end: to, ..System::default() };
-    let policy = RetryUpTo { budget: percent(budget), ..RetryUpTo::at_once(2) };
+    let slowdown = Slowdown { lasting: attack.lasting, speed: attack.capacity_left.fraction(), ..Slowdown::STALL };
+    let (from, to) = (
+        slowdown.end_rounded_up() + secs(20),
+        slowdown.end_rounded_up() + secs(30),
+    );
+    let system = System { rate: attack.requests_per_second, slowdown: Some(slowdown), end: to, ..System::default() };
+    let policy = RetryUpTo { budget: percent(budget), ..RetryUpTo::without_backoff(2) };
     let success = |seed: &u64| {
         let run = SystemRun::new(&system, &mut || Box::new(policy), *seed);
-        run.finish().totals().success(from, to)
+        run.finish().totals().success_rate(from, to)
     };
     seeds.iter().map(success).sum::<f64>() / seeds.len() as f64 * 100.0
 }

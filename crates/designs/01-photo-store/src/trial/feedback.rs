@@ -1,7 +1,7 @@
 //! Describes a failure that shows no misconception.
 
 use super::{Evidence, PRICE, READS_P99, pod, time};
-use crate::sizing::{Layout, PLANNED_BUSY};
+use crate::sizing::{Layout, MAX_UTILISATION};
 use crate::system::Pod;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::fraction;
@@ -9,13 +9,13 @@ use design_kit::trial::Objective;
 
 /// Whether reads took one disk operation each, as they do when all the metadata is in memory.
 fn reads_take_one_operation(e: &Evidence) -> bool {
-    e.per_read() < 1.02
+    e.operations_per_read() < 1.02
 }
 
 /// Whether the other layout costs less, when each has the machines and memory that suit it best.
-fn other_layout_is_cheaper(Pod { world, choice, lost, .. }: &Pod) -> bool {
+fn other_layout_is_cheaper(Pod { world, choice, machines_down, .. }: &Pod) -> bool {
     let [files, needles] = [Layout::Files, Layout::Needles].map(|layout| {
-        let offers = world.offers(layout, choice.copies, *lost);
+        let offers = world.candidates(layout, choice.copies, *machines_down);
         offers.first().map_or(f64::INFINITY, |(price, _)| price.0)
     });
     match choice.layout {
@@ -27,8 +27,8 @@ fn other_layout_is_cheaper(Pod { world, choice, lost, .. }: &Pod) -> bool {
 /// The guiding question.
 pub(super) fn question(e: &Evidence, unmet: &Objective) -> &'static str {
     // If the disks would be too busy even at one operation per read, memory is not the first thing to fix.
-    let lookups_matter =
-        !reads_take_one_operation(e) && (e.per_read() > 1.2 || e.busy() / e.per_read() < PLANNED_BUSY + 0.05);
+    let lookups_matter = !reads_take_one_operation(e)
+        && (e.operations_per_read() > 1.2 || e.utilisation() / e.operations_per_read() < MAX_UTILISATION + 0.05);
     if *unmet == READS_P99 && lookups_matter {
         return match pod(e).choice.layout {
             Layout::Needles => {
@@ -55,17 +55,20 @@ fn space_needed(e: &Evidence) -> f64 {
 
 /// What the choice costs, how much of each resource it uses, and how it performed.
 pub(super) fn summary(e: &Evidence) -> String {
-    let Pod { world, choice, lost, .. } = pod(e);
+    let Pod { world, choice, machines_down, .. } = pod(e);
     let machines = if choice.machines == 1 { "machine" } else { "machines" };
     let mut purchase = format!(
         "the pod had {} {machines} and cost {}",
         choice.machines,
         world.price(choice)
     );
-    if e.times.is_empty() {
+    if e.latencies.is_empty() {
         return format!("{purchase}, and no reads completed");
     }
-    let (left, room) = (world.left(choice, *lost), world.room(choice));
+    let (left, room) = (
+        world.surviving_share(choice, *machines_down),
+        world.replica_share_stored(choice),
+    );
     if room < 0.9995 {
         purchase += &format!(", with space for only {} of the replicas", fraction(room));
     } else if left < 0.9995 {
@@ -86,10 +89,10 @@ pub(super) fn summary(e: &Evidence) -> String {
          operations per read at {} disk utilisation, with a median latency of {} and a p99 of {}{qualifier}",
         choice.memory.as_gb(),
         world.index(choice).as_gb(),
-        e.per_read(),
-        fraction(e.busy()),
-        time(e.times.quantile(0.5)),
-        time(e.times.quantile(0.99)),
+        e.operations_per_read(),
+        fraction(e.utilisation()),
+        time(e.latencies.quantile(0.5)),
+        time(e.latencies.quantile(0.99)),
     )
 }
 
@@ -110,9 +113,9 @@ pub(super) fn series(e: &Evidence) -> Vec<Series> {
         percentage("the share of reads that failed", 0.5)
             .overall(100.0 * (1.0 - e.readable()))
             .explaining(&["readable", "photos_left", "reads_p99"]),
-        OPERATIONS.overall(e.per_read()).explaining(&["reads_p99"]),
+        OPERATIONS.overall(e.operations_per_read()).explaining(&["reads_p99"]),
         percentage("disk utilisation", 8.0)
-            .overall(100.0 * e.busy())
+            .overall(100.0 * e.utilisation())
             .explaining(&["reads_p99"]),
         percentage("the share of disk space left empty", 15.0)
             .overall(100.0 * (1.0 - space_needed(e)).max(0.0))

@@ -88,7 +88,7 @@ pub(super) fn sample(cell: &Cell, policy: Box<dyn Policy>, delay: Option<f64>, u
         samples.flag("hedging", delay.is_some());
         samples.whole("delay", delay.unwrap_or_default());
         samples.whole("timer", delay.unwrap_or_default().min(now.into()));
-        samples.flag("shared", cell.shared > 0.0);
+        samples.flag("shared", cell.correlated_share > 0.0);
         samples.whole("whole_request", 100.0);
         add_request(&mut samples, "original", Some(slowest.original), now);
         add_request(&mut samples, "hedge", slowest.hedge, now);

@@ -117,7 +117,7 @@ fn add_load(samples: &mut Samples, cell: &Cell, storm: Storm, now: Time, last_se
     let is_storm = now >= storm.from;
     let slowdown = if is_storm { storm.factor } else { 1.0 };
     let machines = f64::from(2 * cell.leaves);
-    let capacity = machines * cell.slots as f64 / (slowdown * cell.leaf_times().mean().as_secs());
+    let capacity = machines * cell.workers as f64 / (slowdown * cell.leaf_times().mean().as_secs());
     for (name, value) in [
         ("replicas", machines),
         ("capacity", capacity),

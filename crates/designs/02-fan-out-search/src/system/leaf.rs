@@ -11,7 +11,7 @@ pub struct Leaf {
     pool: Pool<(Id, Job)>,
     phases: Phases,
     /// Busy worker time in each phase.
-    pub(super) work: Vec<Time>,
+    pub(super) busy_time: Vec<Time>,
     /// The number of requests that are waiting for a worker.
     pub(crate) queued: usize,
 }
@@ -19,9 +19,9 @@ pub struct Leaf {
 impl Leaf {
     pub(super) fn new(cell: &super::Cell) -> Leaf {
         Leaf {
-            pool: Pool::new(Capacity { slots: cell.slots, queue: cell.queue, discipline: Discipline::Fifo }),
+            pool: Pool::new(Capacity { slots: cell.workers, queue: cell.queue, discipline: Discipline::Fifo }),
             phases: Phases(cell.phases.clone()),
-            work: vec![Time::ZERO; cell.phases.len()],
+            busy_time: vec![Time::ZERO; cell.phases.len()],
             queued: 0,
         }
     }
@@ -29,7 +29,7 @@ impl Leaf {
     fn begin(&mut self, job: (Id, Job), cx: &mut Cx<Msg>) {
         let time = cx.stretch(job.1.work);
         self.phases
-            .split(cx.now(), time, |phase, time| self.work[phase] += time);
+            .split(cx.now(), time, |phase, time| self.busy_time[phase] += time);
         cx.set_timer(time, self.pool.serve(job));
     }
 
@@ -44,7 +44,7 @@ impl Node for Leaf {
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<Msg>) {
         match msg {
-            Msg::Ask(job) => match self.pool.arrive((from, job)) {
+            Msg::Request(job) => match self.pool.arrive((from, job)) {
                 Arrival::Start(job) => self.begin(job, cx),
                 Arrival::Queued => {
                     self.queued += 1;
@@ -52,21 +52,21 @@ impl Node for Leaf {
                 }
                 Arrival::Rejected((from, job)) => {
                     journal::record(cx.now(), || Movement { key: job.key, stage: Stage::Rejected });
-                    cx.send(from, Msg::Refused(job.key));
+                    cx.send(from, Msg::Rejected(job.key));
                 }
             },
-            Msg::Withdraw(key) => {
+            Msg::Cancel(key) => {
                 if let Some((_, job)) = self.pool.withdraw(|(_, job)| job.key == key) {
                     self.dequeued(job, cx.now());
                 }
             }
-            Msg::Answer(_) | Msg::Refused(_) => {}
+            Msg::Response(_) | Msg::Rejected(_) => {}
         }
     }
 
     fn timer(&mut self, slot: u64, cx: &mut Cx<Msg>) {
         let ((from, job), next) = self.pool.finish(slot);
-        cx.send(from, Msg::Answer(job.key));
+        cx.send(from, Msg::Response(job.key));
         if let Some(next) = next {
             self.dequeued(next.1, cx.now());
             self.begin(next, cx);

@@ -7,7 +7,7 @@ use sim::{Latencies, Time};
 #[derive(Clone, Debug, Default)]
 pub struct Totals {
     /// Query latencies, for both complete and partial responses.
-    pub users: Latencies,
+    pub latencies: Latencies,
     /// Queries that got a response.
     pub queries: u64,
     /// Queries whose response included every shard.
@@ -17,31 +17,31 @@ pub struct Totals {
     /// Hedged requests.
     pub hedges: u64,
     /// Hedged requests sent before even the fastest leaf could have responded.
-    pub hedges_at_once: u64,
+    pub immediate_hedges: u64,
     /// Hedged requests sent while at least half of the query's leaves were outstanding.
-    pub hedges_in_crowd: u64,
+    pub mass_hedges: u64,
     /// How long each request had waited when it was hedged.
-    pub hedge_waits: Latencies,
+    pub hedge_delays: Latencies,
     /// Requests that a leaf rejected because its queue was full.
-    pub refused: u64,
+    pub rejected: u64,
     /// Busy worker time in this phase.
-    pub work: Time,
+    pub busy_time: Time,
     /// Available worker time in this phase.
-    pub room: Time,
+    pub available_time: Time,
 }
 
 sim::merge!(Totals {
-    users,
+    latencies,
     queries,
     complete,
     requests,
     hedges,
-    hedges_at_once,
-    hedges_in_crowd,
-    hedge_waits,
-    refused,
-    work,
-    room
+    immediate_hedges,
+    mass_hedges,
+    hedge_delays,
+    rejected,
+    busy_time,
+    available_time
 });
 
 impl Totals {
@@ -56,7 +56,7 @@ impl Totals {
     }
 
     /// The utilisation of the leaves' workers, from 0 to 1.
-    pub fn busy(&self) -> f64 {
-        ratio(self.work.as_ns(), self.room.as_ns())
+    pub fn utilisation(&self) -> f64 {
+        ratio(self.busy_time.as_ns(), self.available_time.as_ns())
     }
 }

@@ -18,7 +18,7 @@ pub(crate) const MIN_CALL_INTERVAL: Time = ms(1);
 struct Shard {
     primary: u8,
     hedged: bool,
-    answered: bool,
+    has_responded: bool,
     policy_calls: u8,
     rejections: u8,
     work: [Time; 2],
@@ -87,14 +87,14 @@ fn machine(shard: u16, replica: u8) -> Id {
 fn waiting(queries: &mut InFlight<Query>, key: Key) -> Option<&mut Query> {
     queries
         .get_mut(key.query)
-        .filter(|query| !query.shards[usize::from(key.shard)].answered)
+        .filter(|query| !query.shards[usize::from(key.shard)].has_responded)
 }
 
 impl Root {
     /// Creates the root.
     ///
     /// # Panics
-    /// If [`Cell::work`] is not a valid table of quantiles.
+    /// If [`Cell::processing_time`] is not a valid table of quantiles.
     pub(super) fn new(cell: &Cell, policy: Box<dyn Policy>, seed: u64) -> Root {
         let work = cell.leaf_times();
         Root {
@@ -125,7 +125,7 @@ impl Root {
             let primary = (self.workload.below(0, 2)) as u8;
             let first = self.workload.unit();
             let other = self.workload.unit();
-            let correlated = self.workload.unit() < self.cell.shared;
+            let correlated = self.workload.unit() < self.cell.correlated_share;
             let work = [
                 self.work.at(first),
                 self.work.at(if correlated { first } else { other }),
@@ -136,7 +136,7 @@ impl Root {
                 key,
                 stage: Stage::Sent { began: now, is_hedge: false },
             });
-            cx.send(machine(shard, primary), Msg::Ask(Job { key, work: work[0] }));
+            cx.send(machine(shard, primary), Msg::Request(Job { key, work: work[0] }));
         }
         let leaves = self.cell.leaves;
         self.totals[phase].requests += u64::from(leaves);
@@ -151,7 +151,7 @@ impl Root {
         let Recent { requests, hedges } = self.recent.sum(cx.now());
         let query = &mut self.queries[key];
         let state = &mut query.shards[usize::from(shard)];
-        if state.answered || state.hedged || state.policy_calls >= MAX_POLICY_CALLS {
+        if state.has_responded || state.hedged || state.policy_calls >= MAX_POLICY_CALLS {
             return;
         }
         state.policy_calls += 1;
@@ -186,13 +186,13 @@ impl Root {
             key,
             stage: Stage::Sent { began: query.began, is_hedge: true },
         });
-        cx.send(machine(shard, replica), Msg::Ask(Job { key, work: state.work[1] }));
+        cx.send(machine(shard, replica), Msg::Request(Job { key, work: state.work[1] }));
         // Count it in the phase in which it is sent, so that a per-second budget also bounds each phase.
         let totals = &mut self.totals[self.phases.of(cx.now())];
         totals.hedges += 1;
-        totals.hedges_at_once += u64::from(observation.waited < self.fastest);
-        totals.hedges_in_crowd += u64::from(2 * observation.still_waiting >= observation.leaves);
-        totals.hedge_waits.record(observation.waited);
+        totals.immediate_hedges += u64::from(observation.waited < self.fastest);
+        totals.mass_hedges += u64::from(2 * observation.still_waiting >= observation.leaves);
+        totals.hedge_delays.record(observation.waited);
         self.recent.count(cx.now(), |recent| recent.hedges += 1);
     }
 
@@ -202,7 +202,7 @@ impl Root {
             return;
         };
         let state = &mut query.shards[usize::from(key.shard)];
-        state.answered = true;
+        state.has_responded = true;
         journal::record(cx.now(), || {
             let step = Step::Responded { is_hedge: key.replica != state.primary };
             Entry::Request { began: query.began, shard: key.shard, step }
@@ -210,9 +210,9 @@ impl Root {
         if let Some(check) = state.check.take() {
             cx.cancel(check);
         }
-        if state.hedged && self.cell.withdraw {
+        if state.hedged && self.cell.cancels_queued {
             let other = 1 - key.replica;
-            cx.send(machine(key.shard, other), Msg::Withdraw(Key { replica: other, ..key }));
+            cx.send(machine(key.shard, other), Msg::Cancel(Key { replica: other, ..key }));
         }
         query.waiting -= 1;
         if query.waiting == 0 {
@@ -234,7 +234,7 @@ impl Root {
         });
         // The query loses this shard if no request is in flight and the policy won't be called again.
         if state.all_rejected() && (state.hedged || state.check.is_none()) {
-            state.answered = true;
+            state.has_responded = true;
             query.waiting -= 1;
             // `finish` checks for rejections, and counts the response as partial.
             if query.waiting == 0 {
@@ -252,22 +252,19 @@ impl Root {
             .flatten()
             .for_each(|timer| cx.cancel(timer));
         for (shard, state) in (0..).zip(&query.shards) {
-            if state.answered {
+            if state.has_responded {
                 continue;
             }
             journal::record(cx.now(), || {
                 let key = Key { query: key, shard, replica: state.primary };
                 Movement { key, stage: Stage::MissedDeadline }
             });
-            if self.cell.withdraw {
+            if self.cell.cancels_queued {
                 for replica in [state.primary, 1 - state.primary]
                     .into_iter()
                     .take(state.replicas_called())
                 {
-                    cx.send(
-                        machine(shard, replica),
-                        Msg::Withdraw(Key { query: key, shard, replica }),
-                    );
+                    cx.send(machine(shard, replica), Msg::Cancel(Key { query: key, shard, replica }));
                 }
             }
         }
@@ -283,10 +280,10 @@ impl Root {
             })
         });
         let totals = &mut self.totals[query.phase];
-        totals.users.record(took);
+        totals.latencies.record(took);
         totals.queries += 1;
         totals.complete += u64::from(complete);
-        totals.refused += query.rejections;
+        totals.rejected += query.rejections;
         if let Some(slices) = &mut self.slices {
             slice_at(slices, SLICE, query.began).record(took);
         }
@@ -303,9 +300,9 @@ impl Node for Root {
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         match msg {
-            Msg::Answer(key) => self.answered(key, cx),
-            Msg::Refused(key) => self.rejected(key, cx),
-            Msg::Ask(_) | Msg::Withdraw(_) => {}
+            Msg::Response(key) => self.answered(key, cx),
+            Msg::Rejected(key) => self.rejected(key, cx),
+            Msg::Request(_) | Msg::Cancel(_) => {}
         }
     }
 
@@ -326,7 +323,7 @@ impl Node for Root {
     }
 
     fn is_error(msg: &Msg) -> bool {
-        matches!(msg, Msg::Refused(_))
+        matches!(msg, Msg::Rejected(_))
     }
 
     fn look(&self, _: Time) -> NodeView {

@@ -1,11 +1,11 @@
 //! What a failing policy did, for the opening of its verdict.
 
-use super::{EXTRA_REQUESTS, Evidence, P99_LATENCY, budget_used_up, cell, judged};
+use super::{EXTRA_REQUESTS, Evidence, P99_LATENCY, budget_used_up, cell, measured};
 use design_kit::trial::{Objective, first_true};
 use sim::ms;
 
 pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> {
-    let t = judged(e);
+    let t = measured(e);
     if t.hedges == 0 {
         let hedged_earlier = e.phases.iter().any(|phase| phase.hedges > 0);
         return Some(if hedged_earlier {
@@ -17,7 +17,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
     let is_too_many = *unmet == EXTRA_REQUESTS;
     first_true(&[
         (
-            2 * t.hedges_at_once > t.hedges,
+            2 * t.immediate_hedges > t.hedges,
             "your policy hedged before any leaf could respond",
         ),
         (
@@ -27,7 +27,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
         (is_too_many, "your policy hedged too often"),
         (budget_used_up(e), "your policy used nearly all of its hedge budget"),
         (
-            t.hedge_waits.quantile(0.5) > ms(50),
+            t.hedge_delays.quantile(0.5) > ms(50),
             "your policy usually waited over 50 ms to hedge",
         ),
         (t.extra() < 0.02, "your policy rarely hedged"),
@@ -39,7 +39,7 @@ pub(super) fn fails_without_fault(e: &Evidence, unmet: &Objective, limit: f64) -
     let (before, clear_miss) = (&e.phases[1], 1.1 * limit);
     has_slowdown(e)
         && (*unmet == EXTRA_REQUESTS && 100.0 * before.extra() > clear_miss
-            || *unmet == P99_LATENCY && before.users.quantile(0.99).as_ms() > clear_miss)
+            || *unmet == P99_LATENCY && before.latencies.quantile(0.99).as_ms() > clear_miss)
 }
 
 fn has_slowdown(e: &Evidence) -> bool {

@@ -5,7 +5,7 @@ mod moments;
 use crate::policy::{Action, Observation};
 use crate::system::journal::{Entry, Response, Step};
 use crate::system::{Cell, Storm};
-use crate::trial::{COMPLETE_RESPONSES, EXTRA_REQUESTS, Measured, judged, judged_phase};
+use crate::trial::{COMPLETE_RESPONSES, EXTRA_REQUESTS, Measured, measured, measured_phase};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::timeline::windows;
 use figures::{About, TimeSeries};
@@ -45,7 +45,7 @@ struct Run<'a> {
 
 pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
     let cell = failed.evidence.scenario.system.cell_for(failed.seed);
-    let phase = judged_phase(&cell, &failed.evidence.phases);
+    let phase = measured_phase(&cell, &failed.evidence.phases);
     let (symptom, title) = match failed.unmet {
         unmet if *unmet == EXTRA_REQUESTS => (Symptom::ExtraRequests, "Too many requests were hedged"),
         unmet if *unmet == COMPLETE_RESPONSES => (Symptom::PartialResponses, "Too many responses were partial"),
@@ -67,7 +67,7 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
 
     let draft = Draft::chart(title, moments::of(&run, &run.victim()?)?, |about| run.chart(about));
     // The worksheet asks about the 5× storm and the machine that is down.
-    let is_in_worksheet = run.cell.machine_off || run.cell.storm.is_some_and(|storm| storm.factor == 5.0);
+    let is_in_worksheet = run.cell.machine_down || run.cell.storm.is_some_and(|storm| storm.factor == 5.0);
     Some(if is_in_worksheet { draft.spoiler() } else { draft })
 }
 
@@ -91,7 +91,7 @@ impl Run<'_> {
 
     /// A query that is typical of the failure.
     fn victim(&self) -> Option<Response> {
-        let totals = judged(self.failed.evidence);
+        let totals = measured(self.failed.evidence);
         let (from, to) = self.period;
         let responses = self.responses(self.period).copied();
         match self.symptom {
@@ -110,7 +110,7 @@ impl Run<'_> {
                 slow_query(
                     responses,
                     Time::from_ms_f64(self.failed.limit),
-                    totals.users.quantile(0.99),
+                    totals.latencies.quantile(0.99),
                 )
             }
             Symptom::PartialResponses => responses

@@ -2,7 +2,7 @@
 
 use super::{
     COMPLETE_RESPONSES, EXTRA_REQUESTS, Evidence, P99_LATENCY, budget_used_up, cell, format_budget, format_time,
-    hedge_budget, judged, judged_phase,
+    hedge_budget, measured, measured_phase,
 };
 use crate::comparison::MAX_EXTRA_PERCENT;
 use crate::system::Totals;
@@ -13,7 +13,7 @@ use sim::{Time, ms};
 
 /// The guiding question.
 pub(super) fn question(e: &Evidence, unmet: &Objective) -> &'static str {
-    let (t, probes, budget) = (judged(e), &e.probes, hedge_budget(e));
+    let (t, probes, budget) = (measured(e), &e.probes, hedge_budget(e));
     let is_slowed_down = cell(e).storm.is_some() || !cell(e).ramp.is_empty();
     if *unmet == EXTRA_REQUESTS {
         if checks_budget_early(e) {
@@ -33,7 +33,7 @@ pub(super) fn question(e: &Evidence, unmet: &Objective) -> &'static str {
         } else {
             unmet.ask
         }
-    } else if cell(e).shared >= 0.5 {
+    } else if cell(e).correlated_share >= 0.5 {
         if *unmet == COMPLETE_RESPONSES {
             unmet.ask
         } else {
@@ -46,7 +46,7 @@ pub(super) fn question(e: &Evidence, unmet: &Objective) -> &'static str {
     } else if *unmet == P99_LATENCY
         && t.hedges > 0
         && 400.0 * t.extra() < MAX_EXTRA_PERCENT
-        && t.hedge_waits.quantile(0.5) < ms(30)
+        && t.hedge_delays.quantile(0.5) < ms(30)
     {
         "what percentage of requests did you hedge, and what percentage are you allowed to hedge?"
     } else if budget_used_up(e) {
@@ -61,28 +61,28 @@ const FIXED_BUDGET: &str =
 
 /// Whether the policy overshot a budget that it checks only when a request is sent.
 fn checks_budget_early(e: &Evidence) -> bool {
-    let is_overshot = |budget| 100.0 * judged(e).extra() > budget;
+    let is_overshot = |budget| 100.0 * measured(e).extra() > budget;
     e.probes.checks_budget_early && e.probes.budget_percent.is_some_and(is_overshot)
 }
 
 /// The settings or what the probes found, followed by what happened in the runs.
 pub(super) fn summary(e: &Evidence) -> String {
-    let t = judged(e);
-    let steps_after = e.phases.len() - 1 - judged_phase(cell(e), &e.phases);
+    let t = measured(e);
+    let steps_after = e.phases.len() - 1 - measured_phase(cell(e), &e.phases);
     let step = cell(e).ramp.iter().nth_back(steps_after);
     let when = step.map_or_else(String::new, |step| {
         format!("while every leaf was {}× slower, ", step.factor)
     });
     let delay = match t.hedges {
         0 => String::new(),
-        _ => format!(" (median hedge delay {})", format_time(t.hedge_waits.quantile(0.5))),
+        _ => format!(" (median hedge delay {})", format_time(t.hedge_delays.quantile(0.5))),
     };
     let measured = format!(
         "{when}the root hedged {} of leaf requests{delay}. Median query latency was {}, p99 was {}, and {} of \
          responses were complete",
         fraction(t.extra()),
-        format_time(t.users.quantile(0.5)),
-        format_time(t.users.quantile(0.99)),
+        format_time(t.latencies.quantile(0.5)),
+        format_time(t.latencies.quantile(0.99)),
         fraction(t.complete_share()),
     );
     let detail = match e.scenario.system.chosen {
@@ -109,7 +109,7 @@ fn describe_settings(e: &Evidence) -> String {
 
 /// Probes use made-up inputs, so their results are worded as hypotheticals.
 fn describe_probes(e: &Evidence) -> Option<String> {
-    let (t, probes) = (judged(e), &e.probes);
+    let (t, probes) = (measured(e), &e.probes);
     let is_over_limit = 100.0 * t.extra() > MAX_EXTRA_PERCENT;
     if t.hedges == 0 {
         return describe_missing_hedges(e).map(Into::into);
@@ -171,16 +171,20 @@ type Gauge = (Signal, &'static [&'static str], fn(&Totals) -> f64);
 
 /// Extra requests and latency percentiles are left out, because they would reveal the solution's budget and deadline.
 const GAUGES: [Gauge; 4] = [
-    (percentage("worker utilisation", 2.0), &["extra_requests"], Totals::busy),
+    (
+        percentage("worker utilisation", 2.0),
+        &["extra_requests"],
+        Totals::utilisation,
+    ),
     (
         percentage("the share of queries slower than 400 ms", 1.0),
         &["p99_latency"],
-        |t| t.users.share_above(ms(400)),
+        |t| t.latencies.share_above(ms(400)),
     ),
     (
         percentage("the share of queries slower than 90 ms", 2.0),
         &["p99_latency"],
-        |t| t.users.share_above(ms(90)),
+        |t| t.latencies.share_above(ms(90)),
     ),
     (
         percentage("the share of partial responses", 1.5),
@@ -199,7 +203,7 @@ pub(super) fn series(e: &Evidence) -> Vec<Series> {
                 let period = (first.from, last.from + last.lasting);
                 signal.over_time(period, first.lasting, |_, end| 100.0 * measure(phase_ending_at(end)))
             }
-            _ => signal.overall(100.0 * measure(judged(e))),
+            _ => signal.overall(100.0 * measure(measured(e))),
         };
         series.explaining(objectives)
     };

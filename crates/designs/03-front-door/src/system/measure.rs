@@ -13,7 +13,7 @@ pub struct Slice {
     /// Requests sent.
     pub requests: u64,
     /// Requests that succeeded within the timeout.
-    pub answered: u64,
+    pub succeeded: u64,
 }
 
 /// The measurements of one or more runs.
@@ -30,51 +30,51 @@ pub struct Totals {
     /// Requests that timed out.
     pub timed_out: u64,
     /// Requests that were rejected because every weight was zero.
-    pub turned_away: u64,
+    pub rejected: u64,
     /// Requests sent to each server.
     pub sent: Vec<u64>,
     /// Failed requests, by server.
-    pub lost: Vec<u64>,
+    pub failures: Vec<u64>,
     /// The latencies of successful requests.
-    pub users: Latencies,
+    pub latencies: Latencies,
     /// The outcomes in each second of the whole run.
     pub slices: Vec<Slice>,
     /// The total service time of the work that began in the measurement period.
-    pub worked: Time,
+    pub busy_time: Time,
     /// The length of the measurement period so far.
     pub span: Time,
 }
 
-sim::merge!(Slice { requests, answered });
+sim::merge!(Slice { requests, succeeded });
 sim::merge!(Totals {
     runs,
     requests,
     answered,
     errors,
     timed_out,
-    turned_away,
+    rejected,
     sent,
-    lost,
-    users,
+    failures,
+    latencies,
     slices,
-    worked,
+    busy_time,
     span
 });
 
 impl Totals {
     /// The fraction of requests that failed, timed out or were rejected.
-    pub fn failed(&self) -> f64 {
-        ratio(self.errors + self.timed_out + self.turned_away, self.completed())
+    pub fn error_rate(&self) -> f64 {
+        ratio(self.errors + self.timed_out + self.rejected, self.completed())
     }
 
     /// The fraction of requests that succeeded within the timeout.
-    pub fn served(&self) -> f64 {
+    pub fn success_rate(&self) -> f64 {
         ratio(self.answered, self.completed())
     }
 
     /// Requests whose outcome is known.
     fn completed(&self) -> u64 {
-        self.answered + self.errors + self.timed_out + self.turned_away
+        self.answered + self.errors + self.timed_out + self.rejected
     }
 
     /// The fraction of requests that were sent to one server.
@@ -83,16 +83,16 @@ impl Totals {
     }
 
     /// The mean number of busy workers in the measurement period.
-    pub fn busy_slots(&self) -> f64 {
-        self.worked.as_secs() / self.span.as_secs().max(1e-9)
+    pub fn busy_workers(&self) -> f64 {
+        self.busy_time.as_secs() / self.span.as_secs().max(1e-9)
     }
 
     /// The success rate of the requests sent in a range of whole seconds, from 0 to 1.
-    pub fn served_between(&self, from: Time, to: Time) -> f64 {
+    pub fn success_rate_between(&self, from: Time, to: Time) -> f64 {
         let mut sum = Slice::default();
         slices_between(&self.slices, SLICE, from, to)
             .iter()
             .for_each(|slice| sum.merge(slice));
-        ratio(sum.answered, sum.requests)
+        ratio(sum.succeeded, sum.requests)
     }
 }

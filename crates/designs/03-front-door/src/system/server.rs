@@ -21,7 +21,7 @@ pub struct Server {
     /// Errors that are waiting to be sent.
     failing: InFlight<(Id, Key)>,
     /// The total service time of the work that began in the measurement period.
-    pub(super) worked: Time,
+    pub(super) busy_time: Time,
 }
 
 /// The timer kind for sending an error. The pool's timers have kind 0.
@@ -31,10 +31,10 @@ impl Server {
     pub(super) fn new(system: &System, number: u32) -> Server {
         Server {
             number,
-            pool: Pool::new(Capacity { slots: system.slots, queue: usize::MAX, discipline: Discipline::Fifo }),
+            pool: Pool::new(Capacity { slots: system.workers, queue: usize::MAX, discipline: Discipline::Fifo }),
             held: 0,
             failing: InFlight::default(),
-            worked: Time::ZERO,
+            busy_time: Time::ZERO,
             system: system.clone(),
         }
     }
@@ -44,9 +44,9 @@ impl Server {
     }
 
     fn begin(&mut self, job: Job, cx: &mut Cx<Msg>) {
-        let (from, to) = self.system.judged;
+        let (from, to) = self.system.measured_period;
         if (from..to.min(self.system.end)).contains(&cx.now()) {
-            self.worked += job.work;
+            self.busy_time += job.work;
         }
         cx.set_timer(job.work, self.pool.serve(job));
     }
@@ -56,25 +56,27 @@ impl Node for Server {
     type Msg = Msg;
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<Msg>) {
-        let Msg::Ask { key, mut work, luck } = msg else { return };
+        let Msg::Request { key, mut work, failure_draw } = msg else {
+            return;
+        };
         let now = cx.now();
         // A draw below `errors` is a background error. Otherwise, rescale it to 0–1 and reuse it for the fault.
-        if luck < self.system.errors {
+        if failure_draw < self.system.errors {
             return self.fail(from, key, ms(1), cx);
         }
-        let luck = (luck - self.system.errors) / (1.0 - self.system.errors);
+        let failure_draw = (failure_draw - self.system.errors) / (1.0 - self.system.errors);
         for fault in &self.system.faults {
             if !fault.affects(self.number, now) {
                 continue;
             }
-            if luck < fault.fails {
+            if failure_draw < fault.fails {
                 let takes = fault.takes;
-                if !fault.silent {
+                if !fault.hangs {
                     self.fail(from, key, takes, cx);
                 }
                 return;
             }
-            work = work.scale(fault.slower);
+            work = work.scale(fault.slowdown);
         }
         self.held += 1;
         match self.pool.arrive(Job { from, key, work }) {
@@ -93,7 +95,7 @@ impl Node for Server {
         }
         let (job, next) = self.pool.finish(tag);
         self.held -= 1;
-        cx.send(job.from, Msg::Answer(job.key));
+        cx.send(job.from, Msg::Response(job.key));
         if let Some(next) = next {
             self.begin(next, cx);
         }
@@ -107,7 +109,7 @@ impl Node for Server {
             .filter(|fault| fault.affects(self.number, now));
         let health = faults.map(|fault| match fault.fails {
             0.0 => Health::Slow,
-            _ if fault.silent => Health::Silent,
+            _ if fault.hangs => Health::Silent,
             _ => Health::Failing,
         });
         NodeView { health: health.max().unwrap_or_default(), ..NodeView::of::<Server>() }

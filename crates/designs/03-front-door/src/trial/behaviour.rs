@@ -10,14 +10,14 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
     let has_faulty = (1..system.servers).contains(&faulty_servers(e))
         && system.faults.iter().all(|fault| fault.lasting == Time::MAX);
     let relative_share = faulty_share(e).0 / equal_share(e).0;
-    let failed_at_healthy = e.failed().0 - failed_at_faulty(e).0 - e.turned_away().0;
+    let failed_at_healthy = e.error_rate().0 - failed_at_faulty(e).0 - e.rejected().0;
     first_true(&[
         (
             *unmet == LEAST_USED_SHARE,
             "your policy gave a healthy server very little traffic",
         ),
         (
-            *unmet == REJECTION_RATE || 2.0 * e.turned_away().0 > e.failed().0,
+            *unmet == REJECTION_RATE || 2.0 * e.rejected().0 > e.error_rate().0,
             "your policy set every weight to zero",
         ),
         (
@@ -41,7 +41,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
             has_faulty
                 && e.scenario.key != "slow"
                 && *unmet == ERROR_RATE
-                && 2.0 * failed_at_faulty(e).0 > e.failed().0,
+                && 2.0 * failed_at_faulty(e).0 > e.error_rate().0,
             "your policy still sent some traffic to a faulty server",
         ),
         (
@@ -54,7 +54,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
 pub(super) fn fails_without_fault(e: &Evidence, unmet: &Objective, limit: f64) -> bool {
     let start = e.scenario.system.faults.iter().map(|fault| fault.from).min();
     start.filter(|start| *start >= secs(1)).is_some_and(|start| {
-        let served = 100.0 * e.totals.served_between(Time::ZERO, start);
+        let served = 100.0 * e.totals.success_rate_between(Time::ZERO, start);
         *unmet == ERROR_RATE && 100.0 - served > limit || *unmet == SUCCESS_RATE && served < limit
     })
 }

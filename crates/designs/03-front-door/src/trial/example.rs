@@ -73,7 +73,7 @@ impl Run {
         let healthy = self.system.capacity() / f64::from(self.system.servers);
         let fault = self.system.faults.iter().find(|fault| fault.first as usize == server);
         match fault.filter(|_| self.is_faulty(server, second)) {
-            Some(fault) => (fault.fails == 0.0).then_some(healthy / fault.slower),
+            Some(fault) => (fault.fails == 0.0).then_some(healthy / fault.slowdown),
             None => Some(healthy),
         }
     }
@@ -127,8 +127,8 @@ impl Run {
             _ => "spreading fault".into(),
         };
         let chart = chart.shade(from.as_secs(), to.as_secs(), name);
-        if self.system.judged.0 > from {
-            chart.mark(self.system.judged.0.as_secs(), "measured from here")
+        if self.system.measured_period.0 > from {
+            chart.mark(self.system.measured_period.0.as_secs(), "measured from here")
         } else {
             chart
         }

@@ -36,7 +36,7 @@ pub(crate) fn healthy_load(e: &Evidence) -> Option<Percent> {
 
 /// The percentage of requests that failed at a faulty server.
 pub(super) fn failed_at_faulty(e: &Evidence) -> Percent {
-    e.percent_of_requests(e.totals.lost.iter().take(faulty_servers(e) as usize).sum())
+    e.percent_of_requests(e.totals.failures.iter().take(faulty_servers(e) as usize).sum())
 }
 
 /// Whether the servers that have a fault have recovered before the measurement period.
@@ -46,19 +46,19 @@ fn have_recovered(e: &Evidence) -> bool {
 
 /// Whether the weights diverted enough traffic from the faulty servers to overload the others, at least at times.
 pub(super) fn overloaded_the_rest(e: &Evidence) -> bool {
-    let failed_at_healthy = e.failed().0 - failed_at_faulty(e).0 - e.turned_away().0;
+    let failed_at_healthy = e.error_rate().0 - failed_at_faulty(e).0 - e.rejected().0;
     faulty_share(e).0 < 0.8 * equal_share(e).0 && failed_at_healthy > 1.0 && e.timed_out().0 > 1.0
 }
 
 /// Whether requests timed out in a scenario with slow servers, and latency alone doesn't change a server's weight.
 fn ignores_slow_servers(e: &Evidence) -> bool {
-    let has_slow_servers = e.scenario.system.faults.iter().any(|fault| fault.slower > 1.0);
+    let has_slow_servers = e.scenario.system.faults.iter().any(|fault| fault.slowdown > 1.0);
     has_slow_servers && e.timed_out().0 >= 0.1 && (0.85..1.15).contains(&e.probes.slow)
 }
 
 /// The measurements that show what went wrong. Those that are negligible are left out.
 pub(crate) fn describe(e: &Evidence) -> String {
-    let (served, largest) = (format_percent(e.served()), format_percent(e.largest()));
+    let (served, largest) = (format_percent(e.success_rate()), format_percent(e.largest()));
     let mut parts = vec![format!(
         "{served} of requests succeeded, and the busiest server got {largest} of the traffic"
     )];
@@ -95,8 +95,8 @@ pub(crate) fn describe(e: &Evidence) -> String {
                 .into(),
         );
     }
-    if e.turned_away().0 >= 0.1 {
-        let rejected = format_percent(e.turned_away());
+    if e.rejected().0 >= 0.1 {
+        let rejected = format_percent(e.rejected());
         parts.push(format!(
             "{rejected} of requests were rejected because every weight was zero"
         ));
@@ -106,10 +106,10 @@ pub(crate) fn describe(e: &Evidence) -> String {
 
 /// The question that points towards the fix.
 pub(crate) fn question(e: &Evidence, unmet: &Objective) -> &'static str {
-    let is_main_cause = |failures: Percent| 2.0 * failures.0 > e.failed().0;
+    let is_main_cause = |failures: Percent| 2.0 * failures.0 > e.error_rate().0;
     if *unmet == LEAST_USED_SHARE {
         unmet.ask
-    } else if is_main_cause(e.turned_away()) {
+    } else if is_main_cause(e.rejected()) {
         "where does a request go when every weight is zero?"
     } else if overloaded_the_rest(e) {
         "how many servers does the load need, and how many do your weights leave in service?"
@@ -130,15 +130,15 @@ const LATENCY: Signal = Signal { name: "p99 latency", unit: "ms", decimals: 0, w
 /// The series for a comparison with the solution. Their times are counted from the start of the measurement period,
 /// because that differs between runs.
 pub(crate) fn series(e: &Evidence) -> Vec<Series> {
-    let (from, to) = e.scenario.system.judged;
-    let error_rate = |start, end| 100.0 * (1.0 - e.totals.served_between(from + start, from + end));
+    let (from, to) = e.scenario.system.measured_period;
+    let error_rate = |start, end| 100.0 * (1.0 - e.totals.success_rate_between(from + start, from + end));
     vec![
         ERRORS
             .over_time((Time::ZERO, to - from), secs(5), error_rate)
             .explaining(&["error_rate", "success_rate", "rejection_rate"]),
         BUSIEST.overall(e.largest().0).explaining(&["least_used_share"]),
         LATENCY
-            .overall(e.totals.users.quantile(0.99).as_ms())
+            .overall(e.totals.latencies.quantile(0.99).as_ms())
             .explaining(&["latency_p99"]),
     ]
 }

@@ -1,7 +1,7 @@
 //! The calling processes, which accept requests, send attempts and consult their policies.
 
 use super::journal::{Entry, Movement, Stage, Step};
-use super::measure::{AT_ONCE, SLICE, Slice, Totals};
+use super::measure::{IMMEDIATE_BACKOFF, SLICE, Slice, Totals};
 use super::{Msg, System};
 use crate::policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
 use design_kit::journal;
@@ -21,8 +21,7 @@ struct Request {
     arrived_at: Time,
     process: usize,
     shard: u32,
-    /// Whether its shard is healthy.
-    good: bool,
+    is_shard_healthy: bool,
     /// Attempts in the current call from the layer above.
     tries: u32,
     /// Calls from the layer above so far.
@@ -100,14 +99,24 @@ impl Clients {
         self.arrived += 1;
         let process = rng.below(0, self.system.processes.into()) as usize;
         let shard = rng.below(0, self.system.shards.into()) as u32;
-        let good = !self.system.dead_shard || shard != self.system.dead_shard_number;
+        let is_shard_healthy = !self.system.dead_shard || shard != self.system.dead_shard_number;
         let slice = self.slice(arrived_at);
         slice.requests += 1;
-        slice.good += u64::from(good);
-        let request =
-            Request { id, arrived_at, process, shard, good, tries: 0, calls: 1, attempt: 0, rng, timer: None };
+        slice.to_healthy_shards += u64::from(is_shard_healthy);
+        let request = Request {
+            id,
+            arrived_at,
+            process,
+            shard,
+            is_shard_healthy,
+            tries: 0,
+            calls: 1,
+            attempt: 0,
+            rng,
+            timer: None,
+        };
         let key = self.requests.open(request);
-        self.record(key, arrived_at, || Step::Arrived { shard, is_shard_healthy: good });
+        self.record(key, arrived_at, || Step::Arrived { shard, is_shard_healthy });
         self.attempt(key, cx);
     }
 
@@ -148,21 +157,21 @@ impl Clients {
         let now = cx.now();
         let random = self.gate_rng.unit();
         let observation = self.observation(key, Failure::None, now, random);
-        let Request { good, attempt, arrived_at, .. } = self.requests[key];
+        let Request { is_shard_healthy, attempt, arrived_at, .. } = self.requests[key];
         if self.policy(key).may_send(&observation) == Gate::Reject {
             self.record(key, now, || Step::Rejected(observation));
             if attempt == 0 {
                 let slice = self.slice(now);
-                slice.held_back += 1;
-                slice.good_held_back += u64::from(good);
+                slice.rejected_locally += 1;
+                slice.healthy_rejected_locally += u64::from(is_shard_healthy);
             } else {
-                self.slice(now).refused_retries += 1;
+                self.slice(now).rejected_retries += 1;
             }
             self.requests.close(key);
             return;
         }
         if attempt == 0 {
-            self.slice(now).first_tries += 1;
+            self.slice(now).first_attempts += 1;
             self.count(key, now, |c| c.first_tries += 1);
         } else {
             self.slice(now).retries += 1;
@@ -173,30 +182,30 @@ impl Clients {
         request.tries += 1;
         request.attempt += 1;
         journal::record(now, || Movement { key, stage: Stage::Sent { request: request.id } });
-        request.timer = Some(cx.set_timer(system.time_out, key.tag(TIMEOUT)));
+        request.timer = Some(cx.set_timer(system.timeout, key.tag(TIMEOUT)));
         // Always draw three numbers, so that a request's nth attempt is the same under every policy.
         let lost = request.rng.chance(system.lost);
         let failing = request.rng.chance(system.error_rate_at(now));
-        let work = request.rng.exponential(system.work);
-        self.totals.most_tries = self.totals.most_tries.max(request.tries);
+        let work = request.rng.exponential(system.service_time);
+        self.totals.most_attempts = self.totals.most_attempts.max(request.tries);
         if !lost {
-            let work = (!failing && good).then_some(work);
-            cx.send(system.server_of(request.shard), Msg::Ask { key, work });
+            let work = (!failing && is_shard_healthy).then_some(work);
+            cx.send(system.server_of(request.shard), Msg::Request { key, work });
         }
     }
 
     fn succeeded(&mut self, key: Key, cx: &mut Cx<Msg>) {
         let now = cx.now();
         self.count(key, now, |c| c.successes += 1);
-        self.slice(now).useful += 1;
+        self.slice(now).goodput += 1;
         let observation = self.observation(key, Failure::None, now, 0.0);
         self.policy(key).on_success(&observation);
         self.record(key, now, || Step::Responded);
         let arrived_at = self.requests[key].arrived_at;
-        if now - arrived_at <= self.system.patience {
+        if now - arrived_at <= self.system.user_deadline {
             self.slice(arrived_at).succeeded += 1;
-            if (self.system.judged.0..self.system.judged.1).contains(&arrived_at) {
-                self.totals.users.record(now - arrived_at);
+            if (self.system.measured_period.0..self.system.measured_period.1).contains(&arrived_at) {
+                self.totals.latencies.record(now - arrived_at);
             }
         }
         self.requests.close(key);
@@ -213,7 +222,7 @@ impl Clients {
         match next {
             Next::Retry(after) if request.attempt < MAX_ATTEMPTS => {
                 self.count(key, now, |c| c.retries += 1);
-                self.totals.at_once += u64::from(after < AT_ONCE);
+                self.totals.immediate_retries += u64::from(after < IMMEDIATE_BACKOFF);
                 cx.set_timer(after.min(MAX_BACKOFF), key.tag(RETRY));
             }
             _ if request.calls < self.system.calls => {
@@ -238,14 +247,14 @@ impl Node for Clients {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        let last_deadline = self.system.end + self.system.patience;
+        let last_deadline = self.system.end + self.system.user_deadline;
         cx.set_timer(last_deadline + self.system.follow_up, Key::NONE.tag(END));
         self.arrivals
             .schedule(&mut self.arrival_rng, Key::NONE.tag(ARRIVAL), cx);
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
-        let Msg::Back(key, failure) = msg else { return };
+        let Msg::Response(key, failure) = msg else { return };
         // Ignore the response to an attempt that has timed out.
         let Some(timer) = self.requests.get_mut(key).and_then(|request| request.timer.take()) else {
             return;
@@ -268,8 +277,8 @@ impl Node for Clients {
                 let request = &mut self.requests[key];
                 request.timer = None;
                 journal::record(cx.now(), || Movement { key, stage: Stage::TimedOut });
-                if self.system.withdraw {
-                    cx.send(self.system.server_of(request.shard), Msg::Withdraw(key));
+                if self.system.cancels_queued {
+                    cx.send(self.system.server_of(request.shard), Msg::Cancel(key));
                 }
                 self.failed(key, Failure::TimedOut, cx);
             }
@@ -283,7 +292,7 @@ impl Node for Clients {
     }
 
     fn is_error(msg: &Msg) -> bool {
-        matches!(msg, Msg::Back(_, Some(_)))
+        matches!(msg, Msg::Response(_, Some(_)))
     }
 
     fn look(&self, _: Time) -> NodeView {

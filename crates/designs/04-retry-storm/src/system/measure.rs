@@ -9,7 +9,7 @@ pub const SLICE: Time = secs(1);
 /// The number of slices in the sliding window for recovery time and peak amplification.
 pub const WINDOW: usize = 5;
 /// The success rate at which a window counts as healthy.
-pub const WELL: f64 = 0.99;
+pub const HEALTHY_SUCCESS_RATE: f64 = 0.99;
 
 /// The counters for one second.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -17,54 +17,54 @@ pub struct Slice {
     /// Requests that arrived.
     pub requests: u64,
     /// Of those, the requests for a healthy shard.
-    pub good: u64,
+    pub to_healthy_shards: u64,
     /// Requests that arrived in this second and succeeded before the user's deadline.
     pub succeeded: u64,
     /// First attempts sent.
-    pub first_tries: u64,
+    pub first_attempts: u64,
     /// Retries sent.
     pub retries: u64,
     /// Retries for the requests that arrived in this second, whenever they were sent.
     pub retries_of_arrivals: u64,
     /// Attempts that the dependency completed.
-    pub served: u64,
-    /// Goodput: responses that arrived before their attempt timed out.
-    pub useful: u64,
+    pub completed: u64,
+    /// Responses that arrived before their attempt timed out.
+    pub goodput: u64,
     /// Attempts rejected by a full queue.
     pub queue_full: u64,
     /// First attempts that a policy rejected locally.
-    pub held_back: u64,
+    pub rejected_locally: u64,
     /// Of those, the attempts for a healthy shard.
-    pub good_held_back: u64,
+    pub healthy_rejected_locally: u64,
     /// Retries that a policy asked for and then rejected.
-    pub refused_retries: u64,
+    pub rejected_retries: u64,
     /// Attempts that reached the dependency in this second and have since been started.
-    pub begun: u64,
+    pub started: u64,
     /// Their total queueing delay, in microseconds.
     pub waits_us: u64,
 }
 
 sim::merge!(Slice {
     requests,
-    good,
+    to_healthy_shards,
     succeeded,
-    first_tries,
+    first_attempts,
     retries,
     retries_of_arrivals,
-    served,
-    useful,
+    completed,
+    goodput,
     queue_full,
-    held_back,
-    good_held_back,
-    refused_retries,
-    begun,
+    rejected_locally,
+    healthy_rejected_locally,
+    rejected_retries,
+    started,
     waits_us
 });
 
 impl Slice {
     /// All attempts sent.
-    pub fn tries(&self) -> u64 {
-        self.first_tries + self.retries
+    pub fn attempts(&self) -> u64 {
+        self.first_attempts + self.retries
     }
 }
 
@@ -76,17 +76,17 @@ pub struct Totals {
     /// The counters for each second, summed over all runs.
     pub slices: Vec<Slice>,
     /// The latency of successful requests in the measurement period.
-    pub users: Latencies,
-    /// Retries with a backoff shorter than [`AT_ONCE`].
-    pub at_once: u64,
+    pub latencies: Latencies,
+    /// Retries with a backoff shorter than [`IMMEDIATE_BACKOFF`].
+    pub immediate_retries: u64,
     /// The highest number of attempts for one request.
-    pub most_tries: u32,
+    pub most_attempts: u32,
 }
 
 /// A retry with a shorter backoff than this counts as immediate.
-pub const AT_ONCE: Time = ms(50);
+pub const IMMEDIATE_BACKOFF: Time = ms(50);
 
-sim::merge!(Totals { runs, slices, users, at_once; largest most_tries });
+sim::merge!(Totals { runs, slices, latencies, immediate_retries; largest most_attempts });
 
 impl Totals {
     /// The sum of the counters from `from` (inclusive) to `to` (exclusive).
@@ -95,34 +95,36 @@ impl Totals {
     }
 
     /// The success rate in a period, from 0 to 1.
-    pub fn success(&self, from: Time, to: Time) -> f64 {
+    pub fn success_rate(&self, from: Time, to: Time) -> f64 {
         let s = self.span(from, to);
         ratio(s.succeeded, s.requests)
     }
 
     /// Attempts per request in a period.
-    pub fn tries_per_request(&self, from: Time, to: Time) -> f64 {
+    pub fn attempts_per_request(&self, from: Time, to: Time) -> f64 {
         let s = self.span(from, to);
-        ratio(s.tries(), s.requests)
+        ratio(s.attempts(), s.requests)
     }
 
-    /// Peak amplification: the most attempts per incoming request in any [`WINDOW`] of a period.
-    pub fn peak_tries(&self, from: Time, to: Time) -> f64 {
+    /// The most attempts per incoming request in any [`WINDOW`] of a period.
+    pub fn peak_amplification(&self, from: Time, to: Time) -> f64 {
         windows(from, to)
-            .map(|(start, end)| self.tries_per_request(start, end))
+            .map(|(start, end)| self.attempts_per_request(start, end))
             .fold(0.0, f64::max)
     }
 
     /// The lowest success rate in any [`WINDOW`] of a period, from 0 to 1.
-    pub fn worst_success(&self, from: Time, to: Time) -> f64 {
+    pub fn worst_success_rate(&self, from: Time, to: Time) -> f64 {
         windows(from, to)
-            .map(|(start, end)| self.success(start, end))
+            .map(|(start, end)| self.success_rate(start, end))
             .fold(1.0, f64::min)
     }
 
-    /// The recovery time: how long after `from` every window up to `to` is healthy. `None` if the last one is not.
-    pub fn well_after(&self, from: Time, to: Time) -> Option<Time> {
-        timeline::recovery_time(windows(from, to), |start, end| self.success(start, end) >= WELL)
+    /// How long after `from` every window up to `to` is healthy. `None` if the last one is not.
+    pub fn recovery_time(&self, from: Time, to: Time) -> Option<Time> {
+        timeline::recovery_time(windows(from, to), |start, end| {
+            self.success_rate(start, end) >= HEALTHY_SUCCESS_RATE
+        })
     }
 }
 

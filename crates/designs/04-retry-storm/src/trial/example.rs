@@ -48,7 +48,7 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
         unmet if *unmet == LATENCY_P99 => Symptom::Latency(Time::from_ms_f64(failed.limit)),
         _ => Symptom::Failures,
     };
-    let run = Run { failed, delay: system.judged.0 - scenario.judged.0, system, symptom };
+    let run = Run { failed, delay: system.measured_period.0 - scenario.measured_period.0, system, symptom };
 
     let requests = requests::follow(&run)?;
     let victim = requests.victim.as_ref()?;
@@ -57,8 +57,8 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
     let draft = Draft::chart(run.title(), moments, |about| chart::draw(&run, &requests, about))
         .cause(|about| cause.chart(&run, &requests, about));
     // The worksheet asks about every fault except lost attempts and the error burst.
-    let System { trouble, dead_shard, failing, error_burst, .. } = run.system;
-    let is_in_worksheet = trouble.is_some() || dead_shard || (failing > 0.0 && error_burst.is_none());
+    let System { slowdown, dead_shard, failing, error_burst, .. } = run.system;
+    let is_in_worksheet = slowdown.is_some() || dead_shard || (failing > 0.0 && error_burst.is_none());
     Some(if is_in_worksheet { draft.spoiler() } else { draft })
 }
 
@@ -85,17 +85,17 @@ impl Run<'_> {
     }
 
     fn is_backlogged(&self, queued: usize) -> bool {
-        self.work(queued) >= self.system.time_out / 2
+        self.work(queued) >= self.system.timeout / 2
     }
 
     /// When the system must have recovered.
     fn deadline(&self) -> Time {
-        self.system.fault_end().unwrap_or(self.system.judged.0) + Time::from_ms_f64(1e3 * self.failed.limit)
+        self.system.fault_end().unwrap_or(self.system.measured_period.0) + Time::from_ms_f64(1e3 * self.failed.limit)
     }
 
     /// The period whose requests count against the unmet objective.
     fn period(&self) -> (Time, Time) {
-        let (from, to) = self.system.judged;
+        let (from, to) = self.system.measured_period;
         let worst_window = |badness: fn(Slice) -> f64| {
             let all = windows(from, to, SLICE * WINDOW as u64, SLICE);
             let worst = all.max_by(|a, b| badness(self.counts(*a)).total_cmp(&badness(self.counts(*b))));
@@ -103,7 +103,7 @@ impl Run<'_> {
         };
         match self.symptom {
             Symptom::NoRecovery => (self.deadline(), to),
-            Symptom::Amplification => worst_window(|counts| ratio(counts.tries(), counts.requests)),
+            Symptom::Amplification => worst_window(|counts| ratio(counts.attempts(), counts.requests)),
             _ if *self.failed.unmet == WORST_WINDOW => {
                 worst_window(|counts| ratio(counts.requests - counts.succeeded, counts.requests))
             }
@@ -114,10 +114,10 @@ impl Run<'_> {
 
     /// The name, start and end of a fault that doesn't last for the whole run.
     fn fault(&self) -> Option<(&'static str, Time, Time)> {
-        let trouble = self.system.trouble.map(|trouble| {
-            let name = if trouble.speed == 0.0 { "stall" } else { "slowdown" };
-            (name, trouble.from, trouble.end())
+        let slowdown = self.system.slowdown.map(|slowdown| {
+            let name = if slowdown.speed == 0.0 { "stall" } else { "slowdown" };
+            (name, slowdown.from, slowdown.end())
         });
-        trouble.or(self.system.error_burst.map(|(from, to)| ("error burst", from, to)))
+        slowdown.or(self.system.error_burst.map(|(from, to)| ("error burst", from, to)))
     }
 }

@@ -75,29 +75,25 @@ impl Caches {
     /// Creates a warm cache, in which each entry is fresh with its steady-state probability.
     pub(super) fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> Caches {
         let mut sum = 0.0;
-        let cumulative_popularity: Vec<f64> = (1..=system.values)
+        let cumulative_popularity: Vec<f64> = (1..=system.keys)
             .map(|k| {
                 sum += 1.0 / f64::from(k);
                 sum
             })
             .collect();
         let mut rng = Stream::new(seed, u64::MAX - 2);
-        let lifetime = system.lifetime.as_secs();
+        let lifetime = system.ttl.as_secs();
         let initial_state = |k: u32| {
             // An entry is refilled by the first request after it expires, and is then fresh for one TTL.
             let key_rate = system.rate / f64::from(k) / sum;
             let [presence, ttl_left] = [rng.unit(), rng.unit()];
             let fresh = presence < key_rate * lifetime / (1.0 + key_rate * lifetime);
             // Expired entries stay in the cache.
-            let until = if fresh {
-                system.lifetime.scale(ttl_left)
-            } else {
-                Time::ZERO
-            };
+            let until = if fresh { system.ttl.scale(ttl_left) } else { Time::ZERO };
             KeyState { fresh_until: Some(until), ..KeyState::default() }
         };
         Caches {
-            keys: (1..=system.values).map(initial_state).collect(),
+            keys: (1..=system.keys).map(initial_state).collect(),
             cumulative_popularity,
             policy,
             arrivals: Arrivals::Steady { per_s: system.rate, until: system.end },
@@ -135,7 +131,7 @@ impl Caches {
     /// The requests that are waiting for a result, and haven't timed out.
     pub(crate) fn waiting_requests(&self, now: Time) -> u64 {
         let arrivals = self.keys.iter().flat_map(|state| &state.waiting);
-        arrivals.filter(|at| now - **at <= self.system.patience).count() as u64
+        arrivals.filter(|at| now - **at <= self.system.timeout).count() as u64
     }
 
     pub(crate) fn queries_in_flight(&self) -> u64 {
@@ -190,9 +186,9 @@ impl Caches {
 
     /// Records a successful request.
     fn serve(&mut self, arrived_at: Time, latency: Time) {
-        self.slice(arrived_at).served += 1;
-        if (self.system.judged.0..self.system.judged.1).contains(&arrived_at) {
-            self.totals.users.record(latency);
+        self.slice(arrived_at).succeeded += 1;
+        if (self.system.measured_period.0..self.system.measured_period.1).contains(&arrived_at) {
+            self.totals.latencies.record(latency);
         }
     }
 
@@ -205,7 +201,7 @@ impl Caches {
             let expired_at = self.keys[index].fresh_until.unwrap_or(arrived_at);
             Step::Served { arrived_at, stale_for: arrived_at - expired_at }
         });
-        self.slice(arrived_at).old += u64::from(too_stale);
+        self.slice(arrived_at).stale += u64::from(too_stale);
         self.serve(arrived_at, latency);
     }
 
@@ -214,7 +210,7 @@ impl Caches {
         let waiting = std::mem::take(&mut self.keys[index].waiting).into_iter();
         waiting
             .map(|arrived_at| (arrived_at, now - arrived_at))
-            .filter(|(_, waited)| *waited <= self.system.patience)
+            .filter(|(_, waited)| *waited <= self.system.timeout)
             .collect()
     }
 
@@ -224,12 +220,12 @@ impl Caches {
         state.last_query_at = Some(now);
         state.queries += 1;
         let in_flight = state.queries;
-        self.totals.most_alike = self.totals.most_alike.max(in_flight);
+        self.totals.peak_in_flight_per_key = self.totals.peak_in_flight_per_key.max(in_flight);
         self.slice(now).queries += 1;
         self.slice(now).duplicates += u64::from(in_flight > 1);
         let key = self.queries.open(index as u32);
         self.totals.peak_in_flight = self.totals.peak_in_flight.max(self.queries.len());
-        cx.set_timer(self.system.patience, key.tag(TIMEOUT));
+        cx.set_timer(self.system.timeout, key.tag(TIMEOUT));
         cx.send(DATABASE, Msg::Query(key, index as u32));
     }
 
@@ -242,7 +238,7 @@ impl Caches {
 
     /// Sets the timer for the next change to any one hot key.
     fn schedule_single_change(&mut self, after: Time, cx: &mut Cx<Msg>) {
-        let mean = Time::from_ms_f64(1e3 / self.system.changes / HOT_KEYS as f64);
+        let mean = Time::from_ms_f64(1e3 / self.system.change_rate / HOT_KEYS as f64);
         cx.set_timer(after + self.change_rng.exponential(mean), Key::NONE.tag(SINGLE_CHANGE));
     }
 
@@ -274,10 +270,10 @@ impl Caches {
                 self.keys[index].waiting.clear();
             }
             OnError::Retry => {
-                let patience = self.system.patience;
+                let timeout = self.system.timeout;
                 self.keys[index]
                     .waiting
-                    .retain(|arrived_at| now - *arrived_at < patience);
+                    .retain(|arrived_at| now - *arrived_at < timeout);
                 if !self.keys[index].waiting.is_empty() {
                     self.slice(now).retries += 1;
                     self.fetch(index, cx);
@@ -291,26 +287,26 @@ impl Node for Caches {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        cx.set_timer(self.system.end + self.system.patience, Key::NONE.tag(END));
+        cx.set_timer(self.system.end + self.system.timeout, Key::NONE.tag(END));
         self.arrivals
             .schedule(&mut self.arrival_rng, Key::NONE.tag(ARRIVAL), cx);
-        if self.system.emptied > 0 {
-            cx.set_timer(self.system.at, Key::NONE.tag(COLD_RESTART));
+        if self.system.cold_nodes > 0 {
+            cx.set_timer(self.system.fault_start, Key::NONE.tag(COLD_RESTART));
         }
-        if self.system.changes > 0.0 && self.system.independent_changes {
-            self.schedule_single_change(self.system.at, cx);
-        } else if self.system.changes > 0.0 {
-            cx.set_timer(self.system.at, Key::NONE.tag(CHANGE));
+        if self.system.change_rate > 0.0 && self.system.independent_changes {
+            self.schedule_single_change(self.system.fault_start, cx);
+        } else if self.system.change_rate > 0.0 {
+            cx.set_timer(self.system.fault_start, Key::NONE.tag(CHANGE));
         }
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         match msg {
-            Msg::Answer(query, index) => {
+            Msg::Response(query, index) => {
                 let (in_time, index) = (self.close_query(query).is_some(), index as usize);
-                if in_time || self.system.late_stored {
+                if in_time || self.system.stores_late_results {
                     let state = &mut self.keys[index];
-                    (state.fresh_until, state.last_query_at) = (Some(cx.now() + self.system.lifetime), None);
+                    (state.fresh_until, state.last_query_at) = (Some(cx.now() + self.system.ttl), None);
                     record(index, cx.now(), || Step::Filled);
                     for (arrived_at, waited) in self.take_waiting(index, cx.now()) {
                         record(index, cx.now(), || Step::Served { arrived_at, stale_for: Time::ZERO });
@@ -339,7 +335,7 @@ impl Node for Caches {
             }
             (COLD_RESTART, _) => {
                 for index in 0..self.keys.len() {
-                    if self.node(index) + self.system.emptied >= self.system.nodes {
+                    if self.node(index) + self.system.cold_nodes >= self.system.nodes {
                         self.keys[index].fresh_until = None;
                     }
                 }
@@ -349,7 +345,7 @@ impl Node for Caches {
                 for state in self.keys.iter_mut().take(HOT_KEYS) {
                     state.invalidate(now);
                 }
-                cx.set_timer(Time::from_ms_f64(1e3 / self.system.changes), tag);
+                cx.set_timer(Time::from_ms_f64(1e3 / self.system.change_rate), tag);
             }
             (SINGLE_CHANGE, _) => {
                 let index = self.change_rng.below(0, HOT_KEYS.min(self.keys.len()) as u64);

@@ -14,8 +14,12 @@ pub struct Database {
 
 impl Database {
     pub(super) fn new(system: &System) -> Database {
-        let capacity = Capacity { slots: system.slots, queue: usize::MAX, discipline: Discipline::Fifo };
-        Database { pool: Pool::new(capacity), work: system.work, outage: (system.at, system.at + system.away) }
+        let capacity = Capacity { slots: system.concurrency, queue: usize::MAX, discipline: Discipline::Fifo };
+        Database {
+            pool: Pool::new(capacity),
+            work: system.service_time,
+            outage: (system.fault_start, system.fault_start + system.outage),
+        }
     }
 
     fn is_down(&self, now: Time) -> bool {
@@ -53,7 +57,7 @@ impl Node for Database {
         let response = if self.is_down(cx.now()) {
             Msg::Error(query)
         } else {
-            Msg::Answer(query, value)
+            Msg::Response(query, value)
         };
         cx.send(CACHES, response);
         if let Some(next) = next {

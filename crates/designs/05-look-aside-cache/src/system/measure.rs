@@ -17,9 +17,9 @@ pub struct Slice {
     /// Requests that arrived.
     pub requests: u64,
     /// Of those, the requests that succeeded within the timeout, including stale responses.
-    pub served: u64,
+    pub succeeded: u64,
     /// Of those, the responses that were more than 10 s stale.
-    pub old: u64,
+    pub stale: u64,
     /// Requests that found no fresh entry.
     pub missed: u64,
     /// Queries sent to the database.
@@ -42,8 +42,8 @@ pub struct Slice {
 
 sim::merge!(Slice {
     requests,
-    served,
-    old,
+    succeeded,
+    stale,
     missed,
     queries,
     duplicates,
@@ -63,14 +63,14 @@ pub struct Totals {
     /// The counters for each second, summed over all runs.
     pub slices: Vec<Slice>,
     /// The latency of successful requests in the measurement period.
-    pub users: Latencies,
+    pub latencies: Latencies,
     /// The peak number of queries in flight for one key.
-    pub most_alike: u32,
+    pub peak_in_flight_per_key: u32,
     /// The peak number of queries in flight across all keys.
     pub peak_in_flight: usize,
 }
 
-sim::merge!(Totals { runs, slices, users; largest most_alike, peak_in_flight });
+sim::merge!(Totals { runs, slices, latencies; largest peak_in_flight_per_key, peak_in_flight });
 
 impl Totals {
     /// The sum of the counters from `from` (inclusive) to `to` (exclusive).
@@ -79,14 +79,16 @@ impl Totals {
     }
 
     /// The success rate in a period, from 0 to 1.
-    pub fn served(&self, from: Time, to: Time) -> f64 {
+    pub fn success_rate(&self, from: Time, to: Time) -> f64 {
         let s = self.span(from, to);
-        ratio(s.served, s.requests)
+        ratio(s.succeeded, s.requests)
     }
 
-    /// The recovery time: how long after `from` every 5 s window up to `to` is healthy. `None` if the last one is not.
-    pub fn well_after(&self, from: Time, to: Time) -> Option<Time> {
+    /// How long after `from` every 5 s window up to `to` is healthy. `None` if the last one is not.
+    pub fn recovery_time(&self, from: Time, to: Time) -> Option<Time> {
         let windows = timeline::windows(from, to, SLICE * WINDOW, SLICE);
-        timeline::recovery_time(windows, |start, end| self.served(start, end) >= HEALTHY_SUCCESS_RATE)
+        timeline::recovery_time(windows, |start, end| {
+            self.success_rate(start, end) >= HEALTHY_SUCCESS_RATE
+        })
     }
 }

@@ -10,7 +10,7 @@ use sim::Time;
 
 pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> {
     let c = counts(e);
-    let explains_failures = |count: u64| is_about_availability(unmet) && 2 * count > c.requests - c.served;
+    let explains_failures = |count: u64| is_about_availability(unmet) && 2 * count > c.requests - c.succeeded;
     // Wasted queries fail no request until they overload the database.
     let is_about_load = !is_about_availability(unmet) || c.timeouts > 0;
     first_true(&[
@@ -50,11 +50,11 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
 
 pub(super) fn fails_without_fault(e: &Evidence, unmet: &Objective, limit: f64) -> bool {
     let system = &e.scenario.system;
-    let has_fault = system.emptied > 0 || system.away > Time::ZERO;
-    let before = e.totals.span(Time::ZERO, system.at);
+    let has_fault = system.cold_nodes > 0 || system.outage > Time::ZERO;
+    let before = e.totals.span(Time::ZERO, system.fault_start);
     let per_100 = |count| 100.0 * ratio(count, before.requests);
     has_fault
-        && ((*unmet == SUCCESS_RATE || *unmet == SUCCESS_AFTER_OUTAGE) && per_100(before.served) < limit
-            || *unmet == RECOVERY_TIME && e.totals.well_after(Time::ZERO, system.at).is_none()
+        && ((*unmet == SUCCESS_RATE || *unmet == SUCCESS_AFTER_OUTAGE) && per_100(before.succeeded) < limit
+            || *unmet == RECOVERY_TIME && e.totals.recovery_time(Time::ZERO, system.fault_start).is_none()
             || *unmet == QUERIES && per_100(before.queries) > limit)
 }

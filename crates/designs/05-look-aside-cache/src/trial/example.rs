@@ -41,11 +41,11 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
     let system = &failed.evidence.scenario.system;
     let unmet = failed.unmet;
     let start = if *unmet == RECOVERY_TIME {
-        system.judged.0 + Time::from_ms_f64(1e3 * failed.limit)
+        system.measured_period.0 + Time::from_ms_f64(1e3 * failed.limit)
     } else if *unmet == STALE_AFTER_OUTAGE || *unmet == SUCCESS_AFTER_OUTAGE {
-        system.at + system.away + RESUME_WITHIN
+        system.fault_start + system.outage + RESUME_WITHIN
     } else {
-        system.judged.0
+        system.measured_period.0
     };
     let counts = failed.evidence.totals.span(start, system.end);
     let (symptom, title) = if *unmet == STALE_RESPONSES || *unmet == STALE_AFTER_OUTAGE {
@@ -65,7 +65,7 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
     let draft = Draft::chart(title, moments::of(&run, &log)?, |about| run.chart(about))
         .cause(|about| cause::chart(&run, &log, about));
     // The worksheet asks what follows a cold restart.
-    Some(if system.emptied > 0 { draft.spoiler() } else { draft })
+    Some(if system.cold_nodes > 0 { draft.spoiler() } else { draft })
 }
 
 fn source_of_queries(counts: Slice) -> Symptom {
@@ -98,11 +98,11 @@ impl Run<'_> {
         let mut chart = match self.symptom {
             // The system has recovered once 99% of requests succeed.
             Symptom::Failures => per_100("requests that failed", "%", |counts| {
-                ratio(counts.requests - counts.served, counts.requests)
+                ratio(counts.requests - counts.succeeded, counts.requests)
             })
             .limit("limit", if *unmet == RECOVERY_TIME { 1.0 } else { 100.0 - limit }),
             Symptom::Staleness => per_100("responses over 10 s stale", "%", |counts| {
-                ratio(counts.old, counts.requests)
+                ratio(counts.stale, counts.requests)
             })
             .limit("limit", limit),
             _ if *unmet == DUPLICATE_QUERIES => {
@@ -111,13 +111,17 @@ impl Run<'_> {
             _ => per_100(unmet.name, "", |counts| ratio(counts.queries, counts.requests)).limit("limit", limit),
         };
 
-        let System { at, away, end, emptied, changes, .. } = *self.system;
-        chart = chart.shade(at.as_secs(), (at + away).as_secs(), "database outage");
-        if changes > 0.0 {
-            chart = chart.shade(at.as_secs(), end.as_secs(), "hot keys change");
+        let System { fault_start, outage, end, cold_nodes, change_rate, .. } = *self.system;
+        chart = chart.shade(
+            fault_start.as_secs(),
+            (fault_start + outage).as_secs(),
+            "database outage",
+        );
+        if change_rate > 0.0 {
+            chart = chart.shade(fault_start.as_secs(), end.as_secs(), "hot keys change");
         }
-        if emptied > 0 {
-            chart = chart.mark(at.as_secs(), format!("{emptied} nodes restart cold"));
+        if cold_nodes > 0 {
+            chart = chart.mark(fault_start.as_secs(), format!("{cold_nodes} nodes restart cold"));
         }
         let start = self.period.0;
         if *unmet == RECOVERY_TIME {
@@ -125,7 +129,7 @@ impl Run<'_> {
                 start.as_secs(),
                 format!("limit: recover within {}", number(limit, 0, "s")),
             )
-        } else if start > at {
+        } else if start > fault_start {
             chart.mark(start.as_secs(), "measured from here")
         } else {
             chart

@@ -9,7 +9,7 @@ use std::cmp::Reverse;
 /// Length of a [`Slice`].
 pub const SLICE: Time = secs(60);
 /// The SLO for sending an invoice.
-pub const SOON: Time = secs(2 * 3_600);
+pub const INVOICE_SLO: Time = secs(2 * 3_600);
 /// A notification counts as discarded early if it had at least this long left before it expired.
 pub(crate) const EARLY_DISCARD: Time = secs(300);
 /// The queue length at which a backlog counts as drained.
@@ -22,21 +22,21 @@ const LATENCY_SCALE: u64 = 60;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Slice {
     /// Notifications enqueued.
-    pub notices: u64,
+    pub notifications: u64,
     /// Of those, the notifications sent before they expired.
-    pub in_time: u64,
+    pub on_time: u64,
     /// Of those enqueued, the notifications discarded at least 5 minutes before they would have expired.
-    pub thrown: u64,
+    pub discarded_early: u64,
     /// Invoices enqueued.
     pub invoices: u64,
-    /// Of those, the invoices sent within [`SOON`].
-    pub soon: u64,
+    /// Of those, the invoices sent within [`INVOICE_SLO`].
+    pub invoices_within_slo: u64,
     /// Messages that the workers finished sending, whenever they were enqueued.
-    pub worked: u64,
+    pub sent: u64,
     /// Of those, the messages that had already expired.
-    pub vain: u64,
+    pub wasted: u64,
     /// The queue length at the end of the minute.
-    pub waiting: u64,
+    pub queue_length: u64,
     /// Messages that had already expired when a worker took them from the oldest end of the queue.
     pub expired_oldest: u64,
     /// Messages that had already expired when a worker took them from the newest end.
@@ -46,14 +46,14 @@ pub struct Slice {
 }
 
 sim::merge!(Slice {
-    notices,
-    in_time,
-    thrown,
+    notifications,
+    on_time,
+    discarded_early,
     invoices,
-    soon,
-    worked,
-    vain,
-    waiting,
+    invoices_within_slo,
+    sent,
+    wasted,
+    queue_length,
     expired_oldest,
     expired_newest,
     lost_invoices
@@ -67,20 +67,23 @@ pub struct Totals {
     /// The counters for each minute, summed over all runs.
     pub slices: Vec<Slice>,
     /// The scaled latency of the notifications from the measurement period that were sent, including late ones.
-    pub(super) notices: Latencies,
+    pub(super) latencies: Latencies,
     /// The highest latency of any invoice from the measurement period that was sent.
-    pub longest: Time,
+    pub max_invoice_latency: Time,
     /// The shortest queue from which an invoice was discarded. It is reversed so that merging keeps the minimum.
     pub shortest_queue_at_loss: Option<Reverse<usize>>,
     /// The lowest age at which an invoice was discarded, reversed in the same way.
     pub youngest_lost_invoice: Option<Reverse<Time>>,
 }
 
-sim::merge!(Totals { runs, slices, notices; largest longest, shortest_queue_at_loss, youngest_lost_invoice });
+sim::merge!(Totals {
+    runs, slices, latencies;
+    largest max_invoice_latency, shortest_queue_at_loss, youngest_lost_invoice
+});
 
 impl Totals {
     pub(super) fn record_latency(&mut self, waited: Time) {
-        self.notices.record(waited / LATENCY_SCALE);
+        self.latencies.record(waited / LATENCY_SCALE);
     }
 
     pub(super) fn record_lost_invoice(&mut self, now: Time, age: Time, queue_length: usize) {
@@ -90,8 +93,8 @@ impl Totals {
     }
 
     /// The latency at a quantile, for the notifications from the measurement period that were sent.
-    pub fn waited(&self, quantile: f64) -> Time {
-        self.notices.quantile(quantile) * LATENCY_SCALE
+    pub fn latency(&self, quantile: f64) -> Time {
+        self.latencies.quantile(quantile) * LATENCY_SCALE
     }
 
     /// The sum of the counters from `from` (inclusive) to `to` (exclusive).
@@ -99,12 +102,12 @@ impl Totals {
         timeline::sum_between(&self.slices, SLICE, from, to)
     }
 
-    /// The drain time: how long after `from` the queue is almost empty. `None` if that doesn't happen before `to`.
-    pub fn drained(&self, from: Time, to: Time) -> Option<Time> {
+    /// How long after `from` the queue is almost empty. `None` if that doesn't happen before `to`.
+    pub fn drain_time(&self, from: Time, to: Time) -> Option<Time> {
         let minutes = slices_between(&self.slices, SLICE, from, to);
         let drained = minutes
             .iter()
-            .position(|slice| slice.waiting <= DRAINED_LENGTH * self.runs)?;
+            .position(|slice| slice.queue_length <= DRAINED_LENGTH * self.runs)?;
         Some(SLICE * drained as u64)
     }
 }

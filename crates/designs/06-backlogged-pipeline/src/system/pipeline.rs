@@ -43,13 +43,13 @@ impl Pipeline {
     }
 
     fn is_down(&self, now: Time) -> bool {
-        (self.system.at..self.system.at + self.system.outage).contains(&now)
+        (self.system.fault_start..self.system.fault_start + self.system.outage).contains(&now)
     }
 
     /// Takes the message that the policy chooses, or returns `None` if it discards them all.
     fn take(&mut self, now: Time) -> Option<Message> {
         while let (Some(oldest), Some(newest)) = (self.queue.front(), self.queue.back()) {
-            let waiting = |m: &Message| Waiting { age: now - m.written, useful_until: self.system.useful_until(m) };
+            let waiting = |m: &Message| Waiting { age: now - m.enqueued_at, useful_until: self.system.ttl_of(m) };
             let observation =
                 Observation { oldest: waiting(oldest), newest: waiting(newest), waiting: self.queue.len() as u32 };
             let next = self.policy.next(&observation);
@@ -86,11 +86,11 @@ impl Pipeline {
 
     fn discard(&mut self, message: Option<Message>, now: Time) {
         let Some(message) = message else { return };
-        let (age, ttl) = (now - message.written, self.system.useful_until(&message));
-        if message.invoice && age < ttl {
+        let (age, ttl) = (now - message.enqueued_at, self.system.ttl_of(&message));
+        if message.is_invoice && age < ttl {
             self.totals.record_lost_invoice(now, age, self.queue.len() + 1);
         } else if age + EARLY_DISCARD <= ttl {
-            slice_at(&mut self.totals.slices, SLICE, message.written).thrown += 1;
+            slice_at(&mut self.totals.slices, SLICE, message.enqueued_at).discarded_early += 1;
         }
     }
 
@@ -104,11 +104,11 @@ impl Pipeline {
             self.workers[free] = self.take(now);
             if self.workers[free].is_some() {
                 // Processing times are uniform between 0.5× and 1.5× the mean.
-                let work = self.system.work.scale(0.5 + cx.rng().unit());
+                let work = self.system.processing_time.scale(0.5 + cx.rng().unit());
                 cx.set_timer(work, free as u64);
             }
         }
-        slice_at(&mut self.totals.slices, SLICE, now).waiting = self.queue.len() as u64;
+        slice_at(&mut self.totals.slices, SLICE, now).queue_length = self.queue.len() as u64;
     }
 }
 
@@ -116,11 +116,11 @@ impl Node for Pipeline {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        cx.set_timer(self.system.at + self.system.outage, OUTAGE_END);
+        cx.set_timer(self.system.fault_start + self.system.outage, OUTAGE_END);
     }
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
-        if let Msg::Write(message) = msg {
+        if let Msg::Enqueue(message) = msg {
             journal::record(cx.now(), || Entry {
                 message,
                 step: Step::Enqueued { behind: self.queue.len() },

@@ -3,7 +3,7 @@
 pub(crate) mod story;
 
 use crate::system::journal::{Entry, Step};
-use crate::system::{EARLY_DISCARD, Message, RUSH, SLICE, SOON, Slice, System};
+use crate::system::{EARLY_DISCARD, INVOICE_SLO, Message, SLICE, SPIKE_DURATION, Slice, System};
 use crate::trial::{
     DISCARDED_EARLY, INVOICES_LOST, INVOICES_WITHIN_SLO, MEDIAN_LATENCY, Measured, NOTIFICATIONS_ON_TIME, WASTED_WORK,
 };
@@ -31,10 +31,10 @@ impl Harm {
     fn count(self, counts: Slice) -> u64 {
         match self {
             Harm::LostInvoice => counts.lost_invoices,
-            Harm::LateInvoice => counts.invoices - counts.soon,
-            Harm::LateNotification => counts.notices - counts.in_time,
-            Harm::EarlyDiscard => counts.thrown,
-            Harm::Waste => counts.vain,
+            Harm::LateInvoice => counts.invoices - counts.invoices_within_slo,
+            Harm::LateNotification => counts.notifications - counts.on_time,
+            Harm::EarlyDiscard => counts.discarded_early,
+            Harm::Waste => counts.wasted,
         }
     }
 
@@ -84,18 +84,22 @@ impl Run<'_> {
 
     /// How long a message may take to arrive.
     fn time_allowed(&self, message: &Message) -> Time {
-        if message.invoice { SOON } else { self.system.useful }
+        if message.is_invoice {
+            INVOICE_SLO
+        } else {
+            self.system.ttl
+        }
     }
 
     /// The minute by which half of the avoidable harm had been done.
     fn typical_minute(&self) -> Option<(Time, Time)> {
-        let System { at, outage, judged, end, .. } = *self.system;
+        let System { fault_start, outage, measured_period, end, .. } = *self.system;
         let (from, to) = match self.harm {
             Harm::LostInvoice => (Time::ZERO, end),
-            Harm::Waste => (at, end),
+            Harm::Waste => (fault_start, end),
             // No policy can deliver a notification that expires during the outage.
-            Harm::LateNotification => (at + outage, judged.1),
-            Harm::LateInvoice | Harm::EarlyDiscard => judged,
+            Harm::LateNotification => (fault_start + outage, measured_period.1),
+            Harm::LateInvoice | Harm::EarlyDiscard => measured_period,
         };
         let total = self.harm.count(self.counts((from, to)));
         windows(from, to, SLICE, SLICE).find(|(_, until)| 2 * self.harm.count(self.counts((from, *until))) > total)
@@ -109,52 +113,56 @@ impl Run<'_> {
             (from..to).contains(if harm.is_counted_when_done() {
                 &at
             } else {
-                &entry.message.written
+                &entry.message.enqueued_at
             })
         })?;
         let is_delivered_in_time = |message: &Message| {
-            let deadline = message.written + self.time_allowed(message);
+            let deadline = message.enqueued_at + self.time_allowed(message);
             entries.iter().any(|(at, other)| {
                 other.message.key == message.key && matches!(other.step, Step::Delivered) && *at <= deadline
             })
         };
         let is_harmed = |(at, Entry { message, step }): &&(Time, Entry)| {
-            let expiry = message.written + self.system.useful_until(message);
+            let expiry = message.enqueued_at + self.system.ttl_of(message);
             match harm {
-                Harm::LostInvoice => step.is_discard() && message.invoice && *at < expiry,
-                Harm::EarlyDiscard => step.is_discard() && !message.invoice && *at + EARLY_DISCARD <= expiry,
+                Harm::LostInvoice => step.is_discard() && message.is_invoice && *at < expiry,
+                Harm::EarlyDiscard => step.is_discard() && !message.is_invoice && *at + EARLY_DISCARD <= expiry,
                 Harm::Waste => matches!(step, Step::Delivered) && *at > expiry,
-                Harm::LateInvoice => message.invoice && !is_delivered_in_time(message),
-                Harm::LateNotification => !message.invoice && !is_delivered_in_time(message),
+                Harm::LateInvoice => message.is_invoice && !is_delivered_in_time(message),
+                Harm::LateNotification => !message.is_invoice && !is_delivered_in_time(message),
             }
         };
         entries.iter().find(is_harmed).map(|(_, entry)| entry.message)
     }
 
     fn chart(&self, about: About) -> TimeSeries {
-        let System { at, outage, rush, judged, end, .. } = *self.system;
+        let System { fault_start, outage, spike, measured_period, end, .. } = *self.system;
         let minutes = |time: Time| time.as_secs() / 60.0;
         let point = |period: (Time, Time)| {
             let counts = self.counts(period);
             let (part, whole) = match self.harm {
-                Harm::LostInvoice | Harm::LateInvoice => (counts.soon, counts.invoices),
-                Harm::LateNotification => (counts.in_time, counts.notices),
-                Harm::EarlyDiscard => (counts.thrown, counts.notices),
-                Harm::Waste => (counts.vain, counts.worked),
+                Harm::LostInvoice | Harm::LateInvoice => (counts.invoices_within_slo, counts.invoices),
+                Harm::LateNotification => (counts.on_time, counts.notifications),
+                Harm::EarlyDiscard => (counts.discarded_early, counts.notifications),
+                Harm::Waste => (counts.wasted, counts.sent),
             };
             // A period with nothing to count gives NaN, which is not drawn.
             (minutes(period.0 + POINT / 2), 100.0 * part as f64 / whole as f64)
         };
         let (quantity, axis, until) = match self.harm {
             Harm::Waste => (WASTED_WORK.objective.name, "time (min)", end),
-            _ => (self.failed.unmet.name, "time enqueued (min)", judged.1),
+            _ => (self.failed.unmet.name, "time enqueued (min)", measured_period.1),
         };
         let mut chart = TimeSeries::new(about, quantity, "%")
             .minutes(axis)
             .line("", windows(Time::ZERO, until, POINT, POINT).map(point))
-            .shade(minutes(at), minutes(at + outage), "workers down");
-        if rush > 1.0 {
-            chart = chart.shade(minutes(at), minutes(at + RUSH), "traffic spike");
+            .shade(minutes(fault_start), minutes(fault_start + outage), "workers down");
+        if spike > 1.0 {
+            chart = chart.shade(
+                minutes(fault_start),
+                minutes(fault_start + SPIKE_DURATION),
+                "traffic spike",
+            );
         }
         if *self.failed.unmet == MEDIAN_LATENCY {
             chart

@@ -66,7 +66,7 @@ impl Comparison for BasketPair {
 /// Presents the learner's run, and then a built-in policy's.
 pub(crate) fn replay(names: [&'static str; 2], both: &[Merged; 2]) -> Replay {
     let yours = &both[0];
-    let lead = if yours.lost == 0 && yours.came_back > 0 {
+    let lead = if yours.lost == 0 && yours.resurrected > 0 {
         "back"
     } else {
         "lost"
@@ -76,7 +76,7 @@ pub(crate) fn replay(names: [&'static str; 2], both: &[Merged; 2]) -> Replay {
 }
 
 fn describe(name: &str, m: &Merged) -> String {
-    let [lost, resurrected, repairs] = [m.lost(), m.came_back(), m.repairs()].map(fraction);
+    let [lost, resurrected, repairs] = [m.lost(), m.resurrected(), m.repairs_per_read()].map(fraction);
     format!(
         "With {name}, {lost} of added items were lost, {resurrected} of removed items were resurrected, and the \
          repair rate was {repairs} of reads."
@@ -87,13 +87,13 @@ fn view(names: [&'static str; 2], both: &[Merged; 2]) -> View {
     let mut facts = Vec::new();
     for (side, m) in both.iter().enumerate() {
         let column = Column::new(side, names[side]);
-        let fact = Fact::new("repairs", "Repair rate", 100.0 * m.repairs(), "%", 2);
+        let fact = Fact::new("repairs", "Repair rate", 100.0 * m.repairs_per_read(), "%", 2);
         facts.push(column.fact(Axis::Cost, fact));
         let fact = Fact::new("lost", "Items lost", 100.0 * m.lost(), "%", 2);
         facts.push(column.fact(Axis::Failure, fact));
-        let fact = Fact::new("back", "Items resurrected", 100.0 * m.came_back(), "%", 2);
+        let fact = Fact::new("back", "Items resurrected", 100.0 * m.resurrected(), "%", 2);
         facts.push(column.fact(Axis::Failure, fact));
-        let fact = Fact::new("behind", "Replicas out of date", 100.0 * m.behind(), "%", 2);
+        let fact = Fact::new("behind", "Replicas out of date", 100.0 * m.out_of_date(), "%", 2);
         facts.push(column.fact(Axis::Failure, fact));
     }
     let [yours, other] = names;
@@ -103,7 +103,7 @@ fn view(names: [&'static str; 2], both: &[Merged; 2]) -> View {
         bars.bar(yours, 100.0 * of(&both[0])).bar(other, 100.0 * of(&both[1]))
     };
     let lost = bars("replay-07-lost", "Items lost", Merged::lost);
-    let resurrected = bars("replay-07-back", "Items resurrected", Merged::came_back);
+    let resurrected = bars("replay-07-back", "Items resurrected", Merged::resurrected);
     let count = |n: u64| number(n as f64, 0, "");
     let row = |what: &str, of: fn(&Merged) -> u64| vec![what.to_owned(), count(of(&both[0])), count(of(&both[1]))];
     View {
@@ -117,14 +117,14 @@ fn view(names: [&'static str; 2], both: &[Merged; 2]) -> View {
             head: vec![String::new(), yours.into(), other.into()],
             rows: vec![
                 row("updates attempted", |m| m.changes),
-                row("successful updates", |m| m.answered),
+                row("successful updates", |m| m.succeeded),
                 row("items added and never removed", |m| m.adds),
                 row("of these, lost", |m| m.lost),
                 row("items removed", |m| m.removes),
-                row("of these, resurrected", |m| m.came_back),
+                row("of these, resurrected", |m| m.resurrected),
                 row("reads", |m| m.reads),
-                row("repairs sent", |m| m.mended),
-                row("replicas out of date at the end", |m| m.behind),
+                row("repairs sent", |m| m.repairs),
+                row("replicas out of date at the end", |m| m.out_of_date),
             ],
         },
         summary,

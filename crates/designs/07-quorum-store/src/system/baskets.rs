@@ -9,9 +9,9 @@ pub struct Baskets {
     /// The number of baskets. Each is equally likely to be visited.
     pub baskets: u32,
     /// The mean time between visits at one coordinator. Arrivals are Poisson.
-    pub visits_every: Time,
+    pub visit_interval: Time,
     /// The fraction of visits that only read.
-    pub looks: f64,
+    pub read_only_share: f64,
     /// The number of successive updates in every other visit.
     pub changes: u32,
     /// The time from the end of an update to the next read.
@@ -19,7 +19,7 @@ pub struct Baskets {
     /// The fraction of updates that remove an item. The rest add one.
     pub removes: f64,
     /// The read timeout, after which a read continues if it has at least one reply.
-    pub patience: Time,
+    pub read_timeout: Time,
     /// No visit starts after this time.
     pub until: Time,
 }
@@ -28,12 +28,12 @@ impl Default for Baskets {
     fn default() -> Self {
         Baskets {
             baskets: 60,
-            visits_every: ms(100),
-            looks: 0.6,
+            visit_interval: ms(100),
+            read_only_share: 0.6,
             changes: 4,
             pause: ms(40),
             removes: 0.25,
-            patience: ms(50),
+            read_timeout: ms(50),
             until: secs(30),
         }
     }

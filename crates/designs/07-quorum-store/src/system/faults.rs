@@ -6,13 +6,13 @@ use sim::{Id, Time};
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Wrong {
+pub enum StoreFaultKind {
     /// The replicas in the first n zones are down but keep their data. The coordinators keep running.
-    ZonesLost(u32),
+    ZonesDown(u32),
     /// Writes can't reach the replicas in the last n zones, but reads can.
-    WritesCut(u32),
+    WritesBlocked(u32),
     /// The first zone's replicas and coordinator are partitioned from the other zones.
-    Split,
+    FirstZonePartitioned,
     /// The replicas in this zone are down but keep their data. Its coordinator keeps running.
     ZoneDown(u32),
     /// This zone's replicas and coordinator are partitioned from the other zones.
@@ -21,22 +21,22 @@ pub enum Wrong {
 
 /// One fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Trouble {
+pub struct StoreFault {
     /// The kind of fault.
-    pub what: Wrong,
+    pub kind: StoreFaultKind,
     /// When it starts.
     pub from: Time,
     /// How long it lasts. [`Time::MAX`] means forever.
     pub lasting: Time,
 }
 
-impl Trouble {
+impl StoreFault {
     /// Translates the fault into the engine's schedule.
-    pub(super) fn faults(&self, setup: &Setup) -> Schedule {
+    pub(super) fn schedule(&self, setup: &Setup) -> Schedule {
         let copies =
             |of: &dyn Fn(u32) -> bool| -> Vec<Id> { (0..setup.settings.copies).filter(|c| of(zone(*c))).collect() };
-        let Trouble { what, from, lasting } = *self;
-        let fault = |who, what| Schedule(vec![Fault { who: FaultTarget::Some(who), what, from, lasting }]);
+        let StoreFault { kind, from, lasting } = *self;
+        let fault = |who, kind| Schedule(vec![Fault { who: FaultTarget::Some(who), what: kind, from, lasting }]);
         let isolate = |isolated: u32| {
             let side = |of: &dyn Fn(u32) -> bool| {
                 let coordinators = (0..ZONES)
@@ -46,18 +46,18 @@ impl Trouble {
             };
             Schedule(partition(side(&|z| z == isolated), side(&|z| z != isolated), from, lasting).to_vec())
         };
-        match what {
-            Wrong::ZoneDown(down) => fault(copies(&|z| z == down), FaultKind::Down),
-            Wrong::ZonesLost(zones) => fault(copies(&|z| z < zones), FaultKind::Down),
-            Wrong::WritesCut(zones) => {
+        match kind {
+            StoreFaultKind::ZoneDown(down) => fault(copies(&|z| z == down), FaultKind::Down),
+            StoreFaultKind::ZonesDown(zones) => fault(copies(&|z| z < zones), FaultKind::Down),
+            StoreFaultKind::WritesBlocked(zones) => {
                 let to = FaultTarget::Some(copies(&|z| z >= ZONES - zones.min(ZONES)));
                 fault(
                     (0..ZONES).map(|coordinator| setup.writer(coordinator)).collect(),
                     FaultKind::Cut { to },
                 )
             }
-            Wrong::Split => isolate(0),
-            Wrong::ZonePartitioned(isolated) => isolate(isolated),
+            StoreFaultKind::FirstZonePartitioned => isolate(0),
+            StoreFaultKind::ZonePartitioned(isolated) => isolate(isolated),
         }
     }
 }

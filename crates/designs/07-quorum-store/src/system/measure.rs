@@ -1,8 +1,7 @@
 //! The measurements of one or more runs.
 
 use sim::Latencies;
-
-pub use sim::parts::ratio as share;
+use sim::parts::ratio;
 
 /// The results of the workload of write–read pairs.
 #[derive(Clone, Debug, Default)]
@@ -14,7 +13,7 @@ pub struct Paired {
     /// The latencies of successful writes.
     pub write_times: Latencies,
     /// Reads started.
-    pub asked: u64,
+    pub reads: u64,
     /// Successful reads that followed a successful write.
     pub read: u64,
     /// Of these, reads that did not see that write.
@@ -28,47 +27,47 @@ pub struct Paired {
     /// Messages sent to replicas.
     pub sent: u64,
     /// Of these, repairs and hints.
-    pub mended: u64,
+    pub repairs: u64,
 }
 
 sim::merge!(Paired {
     writes,
     written,
     write_times,
-    asked,
+    reads,
     read,
     stale,
     read_failed,
     found_failed,
     read_times,
     sent,
-    mended
+    repairs
 });
 
 impl Paired {
     /// The fraction of successful reads that missed the preceding successful write.
     pub fn stale(&self) -> f64 {
-        share(self.stale, self.read)
+        ratio(self.stale, self.read)
     }
 
     /// The write success rate, from 0 to 1.
     pub fn written(&self) -> f64 {
-        share(self.written, self.writes)
+        ratio(self.written, self.writes)
     }
 
     /// The read success rate, from 0 to 1.
-    pub fn served(&self) -> f64 {
-        share(self.read + self.read_failed, self.asked)
+    pub fn read_success_rate(&self) -> f64 {
+        ratio(self.read + self.read_failed, self.reads)
     }
 
     /// The fraction of reads after a failed write that saw that write.
     pub fn found_failed(&self) -> f64 {
-        share(self.found_failed, self.read_failed)
+        ratio(self.found_failed, self.read_failed)
     }
 
     /// Messages per operation, assuming that every replica responds.
     pub fn messages(&self) -> f64 {
-        2.0 * share(self.sent, self.writes + self.asked)
+        2.0 * ratio(self.sent, self.writes + self.reads)
     }
 }
 
@@ -78,67 +77,67 @@ pub struct Merged {
     /// Updates attempted.
     pub changes: u64,
     /// Updates that succeeded.
-    pub answered: u64,
+    pub succeeded: u64,
     /// Items that were successfully added and never removed.
     pub adds: u64,
     /// Of these, items that are missing at the end.
     pub lost: u64,
     /// The part of `adds` that was added during the fault.
-    pub adds_in_trouble: u64,
+    pub adds_during_fault: u64,
     /// Of these, items that are missing at the end.
-    pub lost_in_trouble: u64,
+    pub lost_during_fault: u64,
     /// Items that were successfully removed.
     pub removes: u64,
     /// Of these, items that are present at the end.
-    pub came_back: u64,
+    pub resurrected: u64,
     /// Replicas of baskets.
-    pub copies: u64,
+    pub replicas: u64,
     /// Of these, replicas that differ from the most complete one at the end.
-    pub behind: u64,
+    pub out_of_date: u64,
     /// Reads.
     pub reads: u64,
     /// Repairs sent to replicas.
-    pub mended: u64,
+    pub repairs: u64,
 }
 
 sim::merge!(Merged {
     changes,
-    answered,
+    succeeded,
     adds,
     lost,
-    adds_in_trouble,
-    lost_in_trouble,
+    adds_during_fault,
+    lost_during_fault,
     removes,
-    came_back,
-    copies,
-    behind,
+    resurrected,
+    replicas,
+    out_of_date,
     reads,
-    mended
+    repairs
 });
 
 impl Merged {
     /// The fraction of added items that were lost.
     pub fn lost(&self) -> f64 {
-        share(self.lost, self.adds)
+        ratio(self.lost, self.adds)
     }
 
     /// The fraction of the items added during the fault that were lost.
-    pub fn lost_in_trouble(&self) -> f64 {
-        share(self.lost_in_trouble, self.adds_in_trouble)
+    pub fn lost_during_fault(&self) -> f64 {
+        ratio(self.lost_during_fault, self.adds_during_fault)
     }
 
     /// The fraction of removed items that were resurrected.
-    pub fn came_back(&self) -> f64 {
-        share(self.came_back, self.removes)
+    pub fn resurrected(&self) -> f64 {
+        ratio(self.resurrected, self.removes)
     }
 
     /// The fraction of replicas that differ from the most complete one.
-    pub fn behind(&self) -> f64 {
-        share(self.behind, self.copies)
+    pub fn out_of_date(&self) -> f64 {
+        ratio(self.out_of_date, self.replicas)
     }
 
     /// Repairs per read.
-    pub fn repairs(&self) -> f64 {
-        share(self.mended, self.reads)
+    pub fn repairs_per_read(&self) -> f64 {
+        ratio(self.repairs, self.reads)
     }
 }

@@ -70,13 +70,13 @@ impl Reader {
             return;
         }
         let key = cx.rng().below(0, u64::from(baskets.baskets)) as u32;
-        if cx.rng().chance(baskets.looks) {
+        if cx.rng().chance(baskets.read_only_share) {
             self.read(key, true, false, cx);
         } else {
             self.visits.push((key, baskets.changes));
             self.start_update(self.visits.len() - 1, cx);
         }
-        let gap = cx.rng().exponential(baskets.visits_every);
+        let gap = cx.rng().exponential(baskets.visit_interval);
         cx.set_timer(gap, VISIT);
     }
 
@@ -89,8 +89,8 @@ impl Reader {
         *left -= 1;
         let key = *key;
         let op = self.read(key, true, true, cx);
-        if let Some(patience) = self.baskets().map(|b| b.patience) {
-            cx.set_timer(patience, READ_TIMEOUT + op as u64);
+        if let Some(read_timeout) = self.baskets().map(|b| b.read_timeout) {
+            cx.set_timer(read_timeout, READ_TIMEOUT + op as u64);
         }
     }
 
@@ -161,7 +161,10 @@ impl Reader {
             Step::Compared(Comparison { coordinator: self.coordinator, seen: observation, repairs, version, lacking })
         });
         if repairs {
-            cx.send(self.setup.writer(self.coordinator), Msg::Mend { key, version, lacking });
+            cx.send(
+                self.setup.writer(self.coordinator),
+                Msg::Repair { key, version, lacking },
+            );
         }
     }
 }
@@ -171,19 +174,19 @@ impl Node for Reader {
 
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {
         if let Some(baskets) = self.baskets() {
-            let gap = cx.rng().exponential(baskets.visits_every);
+            let gap = cx.rng().exponential(baskets.visit_interval);
             cx.set_timer(gap, VISIT);
         }
     }
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
         match msg {
-            Msg::Look { key, at, written } => {
+            Msg::StartRead { key, at, written } => {
                 self.scheduled.push((key, written));
                 let scheduled = self.scheduled.len() as u64 - 1;
                 cx.set_timer(at - cx.now(), scheduled);
             }
-            Msg::Have { op, versions } => {
+            Msg::Versions { op, versions } => {
                 let reading = &mut self.reads[op as usize];
                 if reading.answered.is_none() {
                     reading.found |= !versions.is_empty();

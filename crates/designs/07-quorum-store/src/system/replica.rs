@@ -46,7 +46,7 @@ impl Node for Replica {
                 let state = place(&mut self.keys, key as usize);
                 state.got_at = cx.now();
                 let versions = state.versions.clone();
-                cx.send(from, Msg::Have { op, versions });
+                cx.send(from, Msg::Versions { op, versions });
             }
             _ => unreachable!("unexpected message for a replica"),
         }

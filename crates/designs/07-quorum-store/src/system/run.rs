@@ -45,15 +45,15 @@ impl StoreRun {
             sim.add(Writer::new(&setup, coordinator).into());
             sim.add(Reader::new(&setup, coordinator, policy()).into());
         }
-        let Delays { write, ack, read, reply, far } = &setup.delays;
+        let Delays { write, ack, read, reply, cross_zone } = &setup.delays;
         for coordinator in 0..ZONES {
             let (writer, reader) = (setup.writer(coordinator), setup.reader(coordinator));
             for replica in 0..setup.settings.copies {
                 let delay = |near: &Dist| {
-                    if zone(replica) == coordinator || *far == Time::ZERO {
+                    if zone(replica) == coordinator || *cross_zone == Time::ZERO {
                         near.clone()
                     } else {
-                        Dist::Later { by: *far, than: Box::new(near.clone()) }
+                        Dist::Later { by: *cross_zone, than: Box::new(near.clone()) }
                     }
                 };
                 sim.link(writer, replica, delay(write));
@@ -67,8 +67,8 @@ impl StoreRun {
                 }
             }
         }
-        for trouble in &setup.troubles {
-            sim.faults(trouble.faults(&setup));
+        for fault in &setup.faults {
+            sim.faults(fault.schedule(&setup));
         }
         StoreRun { simulation: Simulation::new(sim), setup }
     }
@@ -96,7 +96,7 @@ impl StoreRun {
     pub fn paired(&self) -> Paired {
         let mut all = Paired::default();
         // Leave out operations that are still in flight, because their outcome is not known yet.
-        let known = |begun: Time| self.is_finished() || begun + self.setup.time_out < self.now();
+        let known = |begun: Time| self.is_finished() || begun + self.setup.write_timeout < self.now();
         let mut written_at = Vec::new();
         for w in self.sim.each::<Writer>() {
             for writing in &w.writes {
@@ -111,16 +111,16 @@ impl StoreRun {
                 }
             }
             all.sent += w.sent;
-            all.mended += w.mended;
+            all.repairs += w.repairs;
         }
         for r in self.sim.each::<Reader>() {
             all.sent += r.sent;
             for reading in &r.reads {
                 let Some(at) = reading.answered else {
-                    all.asked += u64::from(known(reading.begun));
+                    all.reads += u64::from(known(reading.begun));
                     continue;
                 };
-                all.asked += 1;
+                all.reads += 1;
                 all.read_times.record(at - reading.begun);
                 if reading.written {
                     all.read += 1;
@@ -171,7 +171,7 @@ impl StoreRun {
         let end: Vec<Version> = (0..baskets.baskets).map(|key| self.basket(key, &mut all)).collect();
         let during_fault = |at| {
             self.setup
-                .troubles
+                .faults
                 .first()
                 .is_some_and(|t| t.from <= at && at < t.from + t.lasting)
         };
@@ -182,21 +182,21 @@ impl StoreRun {
         }
         for WriteState { key, begun, change, .. } in writes().filter(|w| w.answered.is_some()) {
             let (key, is_present) = (*key as usize, end[*key as usize].items & change.item != 0);
-            all.answered += 1;
+            all.succeeded += 1;
             if change.removes {
                 all.removes += 1;
-                all.came_back += u64::from(is_present);
+                all.resurrected += u64::from(is_present);
             } else if removed[key] & change.item == 0 {
                 all.adds += 1;
                 all.lost += u64::from(!is_present);
                 if during_fault(*begun) {
-                    all.adds_in_trouble += 1;
-                    all.lost_in_trouble += u64::from(!is_present);
+                    all.adds_during_fault += 1;
+                    all.lost_during_fault += u64::from(!is_present);
                 }
             }
         }
         all.changes = writes().count() as u64;
-        all.mended = self.sim.each::<Writer>().map(|w| w.mended).sum();
+        all.repairs = self.sim.each::<Writer>().map(|w| w.repairs).sum();
         all.reads = self.sim.each::<Reader>().map(|r| r.reads.len() as u64).sum();
         if design_kit::journal::is_on() {
             self.record_writes();
@@ -221,21 +221,21 @@ impl StoreRun {
                 .get(key as usize)
                 .map_or_else(Vec::new, |state| state.versions.clone())
         };
-        let copies: Vec<(u32, Vec<Version>)> = (0..).zip(self.sim.each().map(versions)).collect();
+        let replicas: Vec<(u32, Vec<Version>)> = (0..).zip(self.sim.each().map(versions)).collect();
         let known = |versions: &[Version]| versions.iter().fold((0, 0), |(c, i), v| (c | v.changes, i | v.items));
-        let known: Vec<(u128, u128)> = copies.iter().map(|replica| known(&replica.1)).collect();
+        let known: Vec<(u128, u128)> = replicas.iter().map(|replica| known(&replica.1)).collect();
         let changes = known.iter().fold(0, |all, replica| all | replica.0);
         // Compare with the first replica that has seen every update.
         let complete = known.iter().find(|replica| replica.0 == changes);
-        all.copies += known.len() as u64;
-        all.behind += known.iter().filter(|replica| Some(*replica) != complete).count() as u64;
+        all.replicas += known.len() as u64;
+        all.out_of_date += known.iter().filter(|replica| Some(*replica) != complete).count() as u64;
         let reader = self.setup.reader(0);
         let now = self.sim.now();
         let merged = match self.sim.node_mut(reader) {
-            Part::Reader(r) => merge(&mut *r.policy, &copies, now, key, None),
+            Part::Reader(r) => merge(&mut *r.policy, &replicas, now, key, None),
             _ => unreachable!("`Setup::reader` returns a reader's ID"),
         };
-        journal::record(now, key, || Step::Ended(Ending { replicas: copies, merged }));
+        journal::record(now, key, || Step::Ended(Ending { replicas, merged }));
         merged
     }
 }

@@ -1,7 +1,7 @@
 //! A coordinator's write path: it sends each write to all replicas and counts the acknowledgements.
 
 use super::baskets::{Change, change};
-use super::{HINTS_EVERY, Msg, Pairs, Repair, Setup, Version, When, Work, ZONES};
+use super::{HINT_INTERVAL, Msg, Pairs, Repair, Setup, Version, When, Work, ZONES};
 use sim::parts::place;
 use sim::{Cx, Id, Node, Time, ns};
 
@@ -37,7 +37,7 @@ pub struct Writer {
     /// Messages sent to replicas.
     pub(super) sent: u64,
     /// Of these, repairs and hints.
-    pub(super) mended: u64,
+    pub(super) repairs: u64,
     /// The number of updates that this coordinator has made to each basket.
     made: Vec<u32>,
 }
@@ -61,7 +61,7 @@ impl Writer {
             return;
         }
         self.write(key, Version::of(1, 1, cx.clock()), Change::default(), cx);
-        let gap = cx.rng().exponential(pairs.every * u64::from(ZONES));
+        let gap = cx.rng().exponential(pairs.interval * u64::from(ZONES));
         cx.set_timer(gap, NEXT);
     }
 
@@ -70,7 +70,7 @@ impl Writer {
         let writing = WriteState { key, begun: cx.now(), answered: None, version, change, acks: 0, finished: false };
         self.writes.push(writing);
         self.put(self.all(), Some(op), key, version, cx);
-        cx.set_timer(self.setup.time_out, u64::from(op));
+        cx.set_timer(self.setup.write_timeout, u64::from(op));
     }
 
     /// The bit mask of all replicas.
@@ -115,7 +115,10 @@ impl Writer {
                 When::Between(from, to) => now.max(ns(cx.rng().below(from.as_ns(), to.as_ns()))),
             };
             let coordinator = cx.rng().below(0, u64::from(ZONES)) as u32;
-            cx.send(self.setup.reader(coordinator), Msg::Look { key, at, written: answered });
+            cx.send(
+                self.setup.reader(coordinator),
+                Msg::StartRead { key, at, written: answered },
+            );
         }
     }
 
@@ -124,7 +127,7 @@ impl Writer {
         self.hints.retain(|op| writes[*op as usize].acks != all);
         for op in self.hints.clone() {
             let WriteState { key, version, acks, .. } = self.writes[op as usize];
-            self.mended += self.put(all & !acks, Some(op), key, version, cx);
+            self.repairs += self.put(all & !acks, Some(op), key, version, cx);
         }
     }
 }
@@ -137,11 +140,11 @@ impl Node for Writer {
             cx.set_timer(self.setup.end(), END);
         }
         if let Some(pairs) = self.pairs() {
-            let gap = cx.rng().exponential(pairs.every * u64::from(ZONES));
+            let gap = cx.rng().exponential(pairs.interval * u64::from(ZONES));
             cx.set_timer(pairs.from + gap, NEXT);
         }
         if self.setup.settings.repair == Repair::Hints {
-            cx.set_timer(HINTS_EVERY, HINTS);
+            cx.set_timer(HINT_INTERVAL, HINTS);
         }
     }
 
@@ -157,8 +160,8 @@ impl Node for Writer {
                     self.on_finished(key, true, cx);
                 }
             }
-            Msg::Mend { key, version, lacking } => {
-                self.mended += self.put(lacking, None, key, version, cx);
+            Msg::Repair { key, version, lacking } => {
+                self.repairs += self.put(lacking, None, key, version, cx);
             }
             Msg::Change { key, version } => {
                 let Work::Baskets(baskets) = &self.setup.work else {
@@ -182,7 +185,7 @@ impl Node for Writer {
             NEXT => self.next_pair(cx),
             HINTS => {
                 self.send_hints(cx);
-                cx.set_timer(HINTS_EVERY, HINTS);
+                cx.set_timer(HINT_INTERVAL, HINTS);
             }
             op => self.timed_out(op as u32, cx),
         }

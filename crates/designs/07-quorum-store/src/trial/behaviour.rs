@@ -20,7 +20,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
             "your policy kept items that another version had removed",
         ),
         (
-            *unmet == OUT_OF_DATE && e.merged.mended == 0,
+            *unmet == OUT_OF_DATE && e.merged.repairs == 0,
             "your policy made no repairs",
         ),
         (*unmet == OUT_OF_DATE, "your policy left some differences unrepaired"),
@@ -34,8 +34,8 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
 pub(super) fn fails_without_fault(e: &Evidence, unmet: &Objective, limit: f64) -> bool {
     let share: fn(&Merged) -> f64 = match unmet {
         _ if *unmet == ITEMS_LOST => Merged::lost,
-        _ if *unmet == ITEMS_RESURRECTED => Merged::came_back,
-        _ if *unmet == REPAIRS => Merged::repairs,
+        _ if *unmet == ITEMS_RESURRECTED => Merged::resurrected,
+        _ if *unmet == REPAIRS => Merged::repairs_per_read,
         _ => return false,
     };
     // A fault that does most of the damage deserves the headline.

@@ -5,7 +5,7 @@ pub(crate) mod items;
 mod repairs;
 
 use crate::system::journal::Entry;
-use crate::system::{Setup, Wrong};
+use crate::system::{Setup, StoreFaultKind};
 use crate::trial::behaviour::fails_without_fault;
 use crate::trial::merging::{ITEMS_LOST, ITEMS_RESURRECTED, Measured, OUT_OF_DATE};
 use crate::trial::variation::Variation;
@@ -40,8 +40,8 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
     let counts = &run.evidence.merged;
     let (cases, among): (fn(&Basket, &Setup) -> Vec<Case>, _) = match run.unmet {
         unmet if *unmet == ITEMS_LOST => (items::lost, Some((counts.lost, "items"))),
-        unmet if *unmet == ITEMS_RESURRECTED => (items::resurrected, Some((counts.came_back, "removals"))),
-        unmet if *unmet == OUT_OF_DATE => (repairs::missed, Some((counts.behind, "replicas"))),
+        unmet if *unmet == ITEMS_RESURRECTED => (items::resurrected, Some((counts.resurrected, "removals"))),
+        unmet if *unmet == OUT_OF_DATE => (repairs::missed, Some((counts.out_of_date, "replicas"))),
         _ => (repairs::duplicated, None),
     };
     let cases = baskets.iter().flat_map(|basket| cases(basket, &setup));
@@ -57,7 +57,7 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
 
 fn is_during_fault(setup: &Setup, at: Time) -> bool {
     setup
-        .troubles
+        .faults
         .iter()
         .any(|fault| (fault.from..fault.from + fault.lasting).contains(&at))
 }
@@ -73,13 +73,13 @@ fn add_faults(case: &mut Case, setup: &Setup, zone: u32) {
         let row = if case.meets_fault { Event::fault } else { Event::new };
         case.story.push(row(Time::ZERO, text).on(coordinator));
     }
-    for fault in &setup.troubles {
+    for fault in &setup.faults {
         let end = fault.from + fault.lasting;
         if case.to < fault.from || end < case.from {
             continue;
         }
-        let (begins, ends) = match fault.what {
-            Wrong::ZonePartitioned(_) => (
+        let (begins, ends) = match fault.kind {
+            StoreFaultKind::ZonePartitioned(_) => (
                 format!("{coordinator} and replica {zone} are partitioned from the rest"),
                 "the partition heals".into(),
             ),

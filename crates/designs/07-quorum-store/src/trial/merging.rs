@@ -6,7 +6,7 @@ use crate::comparison::merging::replay;
 use crate::format::{fraction, percentage};
 use crate::policy::Answer;
 use crate::rules::{Merge, Rule};
-use crate::system::{Baskets, Merged, PolicyOf, Repair, Settings, Setup, StoreRun, Trouble, Work, Wrong};
+use crate::system::{Baskets, Merged, PolicyOf, Repair, Settings, Setup, StoreFault, StoreFaultKind, StoreRun, Work};
 use design_kit::Axis;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -22,9 +22,9 @@ use std::ops::Deref;
 pub use super::probes::Probes;
 
 /// The basket workload, with N = 3, R = 2 and W = 1. After 50 ms, a read continues with one reply.
-pub(crate) fn baskets(troubles: Vec<Trouble>) -> Setup {
+pub(crate) fn baskets(faults: Vec<StoreFault>) -> Setup {
     let settings = Settings { repair: Repair::AfterReads, ..Settings::of(3, 2, 1) };
-    Setup { settings, work: Work::Baskets(Baskets::default()), troubles, ..Setup::default() }
+    Setup { settings, work: Work::Baskets(Baskets::default()), faults, ..Setup::default() }
 }
 
 /// The duration of a partition or a zone outage.
@@ -32,13 +32,13 @@ pub(crate) const FAULT_DURATION: Time = secs(15);
 const FAULT_START: Time = secs(5);
 
 /// Partitions the first zone from the others.
-pub(crate) fn first_zone_partitioned(lasting: Time) -> Trouble {
-    Trouble { what: Wrong::Split, from: FAULT_START, lasting }
+pub(crate) fn first_zone_partitioned(lasting: Time) -> StoreFault {
+    StoreFault { kind: StoreFaultKind::FirstZonePartitioned, from: FAULT_START, lasting }
 }
 
 /// Takes the first zone's replicas down. They recover with their data.
-pub(crate) fn first_zone_down() -> Trouble {
-    Trouble { what: Wrong::ZonesLost(1), from: FAULT_START, lasting: FAULT_DURATION }
+pub(crate) fn first_zone_down() -> StoreFault {
+    StoreFault { kind: StoreFaultKind::ZonesDown(1), from: FAULT_START, lasting: FAULT_DURATION }
 }
 
 /// A scenario and its pooled measurements.
@@ -88,7 +88,7 @@ impl Experiment for Measured {
     fn probe(&mut self, setup: &Setup, answer: &dyn Fn() -> Answer) {
         self.probes = Probes::of(answer);
         // Items are only counted at the end of a run, so the time before the fault can't serve as the control.
-        let is_faulty = !setup.troubles.is_empty() || setup.clock_ahead > Time::ZERO;
+        let is_faulty = !setup.faults.is_empty() || setup.clock_ahead > Time::ZERO;
         if is_faulty && !self.probes.hypotheticals(false).is_empty() {
             self.control = Some(pool_runs(1, |seed| variation::run(&baskets(vec![]), &answer, seed)));
         }
@@ -96,7 +96,7 @@ impl Experiment for Measured {
 
     /// Compares the policy with last write wins.
     fn replay(scenario: &ScenarioSpec<Setup>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
-        let clock = || -> Answer { Box::new(Rule { merge: Merge::ByClock, repair_after: Time::ZERO }) };
+        let clock = || -> Answer { Box::new(Rule { merge: Merge::LastWriteWins, repair_after: Time::ZERO }) };
         let names = ["your policy", "last write wins"];
         let run = |policy| variation::run(&scenario.system, policy, seed);
         replay(names, &[run(answer), run(&clock)])
@@ -121,9 +121,9 @@ impl Experiment for Measured {
             "{} of added items were lost and {} of removed items were resurrected\n{} of replicas were out of date at \
              the end, and there were {:.1} repairs per 100 reads",
             fraction(m.lost()),
-            fraction(m.came_back()),
-            fraction(m.behind()),
-            100.0 * m.repairs()
+            fraction(m.resurrected()),
+            fraction(m.out_of_date()),
+            100.0 * m.repairs_per_read()
         ));
         parts.join("\n")
     }
@@ -140,19 +140,19 @@ impl Experiment for Measured {
             overall(
                 "the share of removed items that were resurrected",
                 noise,
-                e.merged.came_back(),
+                e.merged.resurrected(),
             )
             .explaining(&["items_resurrected"]),
-            overall("the share of replicas left out of date", 1.0, e.merged.behind())
+            overall("the share of replicas left out of date", 1.0, e.merged.out_of_date())
                 .explaining(&["replicas_out_of_date"]),
-            overall("the repair rate", 0.5, e.merged.repairs()).explaining(&["repairs_per_read"]),
+            overall("the repair rate", 0.5, e.merged.repairs_per_read()).explaining(&["repairs_per_read"]),
         ]
     }
 }
 
 /// Whether a zone is down or partitioned at some point in the scenario.
 pub(crate) fn has_fault(e: &Evidence) -> bool {
-    !e.scenario.system.troubles.is_empty()
+    !e.scenario.system.faults.is_empty()
 }
 
 pub(crate) static ITEMS_LOST: Metric<Measured, Percent> = Metric {
@@ -178,7 +178,7 @@ pub(crate) static ITEMS_RESURRECTED: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "which version brought the item back, and was it older than the version without the item?",
     },
-    measure: |e| Percent::of(e.merged.came_back()),
+    measure: |e| Percent::of(e.merged.resurrected()),
     to_number: |p| p.0,
     unit: "%",
     format: |value, _| percentage(value),
@@ -193,7 +193,7 @@ pub(crate) static OUT_OF_DATE: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "if a basket is never updated again, what brings its replicas up to date?",
     },
-    measure: |e| Percent::of(e.merged.behind()),
+    measure: |e| Percent::of(e.merged.out_of_date()),
     to_number: |p| p.0,
     unit: "%",
     format: |value, _| percentage(value),
@@ -208,7 +208,7 @@ pub(crate) static REPAIRS: Metric<Measured, Percent> = Metric {
         success_share: false,
         ask: "what was already in flight to these replicas when you repaired them?",
     },
-    measure: |e| Percent::of(e.merged.repairs()),
+    measure: |e| Percent::of(e.merged.repairs_per_read()),
     to_number: |p| p.0,
     unit: "%",
     format: |value, _| percentage(value),

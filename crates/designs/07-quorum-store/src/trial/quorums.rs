@@ -3,7 +3,7 @@
 use crate::comparison::Pair;
 use crate::format::{fraction, latency, percentage};
 use crate::knobs::REPAIR;
-use crate::system::{Paired, Settings, Setup, StoreRun, Wrong, zone};
+use crate::system::{Paired, Settings, Setup, StoreFaultKind, StoreRun, zone};
 use crate::{FOLDER, rules};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Chosen, Experiment, ScenarioSpec, pool_runs};
@@ -75,15 +75,15 @@ pub struct ServiceSystem {
 impl ServiceSystem {
     /// Whether exactly one zone is down.
     pub(crate) fn lacks_one_zone(&self) -> bool {
-        let mut faults = self.setup.troubles.iter();
-        self.condition == Condition::ZoneOutage && faults.all(|fault| fault.what == Wrong::ZonesLost(1))
+        let mut faults = self.setup.faults.iter();
+        self.condition == Condition::ZoneOutage && faults.all(|fault| fault.kind == StoreFaultKind::ZonesDown(1))
     }
 
     /// The number of replicas that stay up throughout the run.
     fn replicas_up(&self) -> usize {
         let is_down = |replica| {
-            let mut faults = self.setup.troubles.iter();
-            faults.any(|fault| matches!(fault.what, Wrong::ZonesLost(zones) if zone(replica) < zones))
+            let mut faults = self.setup.faults.iter();
+            faults.any(|fault| matches!(fault.kind, StoreFaultKind::ZonesDown(zones) if zone(replica) < zones))
         };
         (0..self.setup.settings.copies)
             .filter(|replica| !is_down(*replica))
@@ -113,12 +113,12 @@ pub(crate) fn describe_operations(e: &Evidence) -> String {
     };
     let mut parts = [
         describe("write", &e.write_times, e.written()),
-        describe("read", &e.read_times, e.served()),
+        describe("read", &e.read_times, e.read_success_rate()),
     ];
     if e.read > 0 {
         parts[1] += &format!(", and {} of reads were stale", fraction(e.stale()));
     }
-    let [written, served] = [e.written(), e.served()].map(fraction);
+    let [written, served] = [e.written(), e.read_success_rate()].map(fraction);
     format!(
         "{}; {written} of writes and {served} of reads succeeded",
         parts.join("; ")
@@ -241,7 +241,9 @@ impl Experiment for Measured {
             ],
             Condition::ZoneOutage => vec![
                 WRITES.overall(100.0 * e.written()).explaining(&["write_success_rate"]),
-                READS.overall(100.0 * e.served()).explaining(&["read_success_rate"]),
+                READS
+                    .overall(100.0 * e.read_success_rate())
+                    .explaining(&["read_success_rate"]),
             ],
             Condition::Recovered => vec![stale],
         }
@@ -328,7 +330,7 @@ pub(crate) static READ_SUCCESS: Metric<Measured, Percent> = Metric {
         success_share: true,
         ask: "how many replicas are still up, and how many replies does a read wait for?",
     },
-    measure: |e| Percent::of(e.served()),
+    measure: |e| Percent::of(e.read_success_rate()),
     to_number: |p| p.0,
     unit: "%",
     format: |value, _| percentage(value),

@@ -1,6 +1,6 @@
 //! Varies what the operate step's task leaves open, so that a policy can't rely on one zone or on fixed timestamps.
 
-use crate::system::{Merged, PolicyOf, Setup, StoreRun, Work, Wrong, ZONES};
+use crate::system::{Merged, PolicyOf, Setup, StoreFaultKind, StoreRun, Work, ZONES};
 use sim::{Stream, Time, ms};
 
 /// A random stream that no node uses.
@@ -32,12 +32,12 @@ impl Variation {
     /// Moves the fault. The end of the traffic moves with it, so there is always the same time left for repairs.
     pub fn apply(&self, setup: &Setup) -> Setup {
         let mut setup = setup.clone();
-        if let ([fault], Work::Baskets(baskets)) = (&mut setup.troubles[..], &mut setup.work) {
+        if let ([fault], Work::Baskets(baskets)) = (&mut setup.faults[..], &mut setup.work) {
             baskets.until = baskets.until - fault.from + self.fault_start;
             fault.from = self.fault_start;
-            fault.what = match fault.what {
-                Wrong::Split => Wrong::ZonePartitioned(self.zone),
-                Wrong::ZonesLost(1) => Wrong::ZoneDown(self.zone),
+            fault.kind = match fault.kind {
+                StoreFaultKind::FirstZonePartitioned => StoreFaultKind::ZonePartitioned(self.zone),
+                StoreFaultKind::ZonesDown(1) => StoreFaultKind::ZoneDown(self.zone),
                 other => other,
             };
         }

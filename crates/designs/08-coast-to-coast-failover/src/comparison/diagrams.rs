@@ -3,7 +3,8 @@
 use crate::format::{seconds, writes};
 use crate::policy::{Action, Site};
 use crate::system::{
-    BEGIN, CLOUD_ORCHESTRATOR, EAST_ORCHESTRATOR, EAST_STORE, FailoverRun, WEST_ORCHESTRATOR, WEST_STORE, Way, Wrong,
+    CLOUD_ORCHESTRATOR, EAST_ORCHESTRATOR, EAST_STORE, FAULT_START, FailoverRun, SiteFaultKind, WEST_ORCHESTRATOR,
+    WEST_STORE, Way,
 };
 use figures::{About, Lanes, SpaceTime, Tone};
 use sim::trace::Event;
@@ -18,9 +19,9 @@ pub(crate) fn histories(run: &FailoverRun, id: &str, side_name: &str) -> Lanes {
         format!("When each coast accepted writes, {side_name}"),
         format!(
             "Write downtime was {}, with {} stranded. Both coasts accepted writes at the same time for {}.",
-            seconds(outcome.down()),
-            writes(outcome.stranded_each()),
-            seconds(outcome.both)
+            seconds(outcome.downtime()),
+            writes(outcome.stranded_per_run()),
+            seconds(outcome.longest_overlap)
         ),
     );
     let mut figure = Lanes::new(about)
@@ -29,11 +30,15 @@ pub(crate) fn histories(run: &FailoverRun, id: &str, side_name: &str) -> Lanes {
         .lane("West")
         .lane("link");
     for (lane, store, tone) in [(0, east, Tone::A), (1, west, Tone::B)] {
-        for span in &store.took {
+        for span in &store.accepting_periods {
             figure = figure.bar(lane, span.from.as_secs(), span.until.as_secs(), tone, "accepts writes");
         }
     }
-    let frozen = run.orchestrators().next().map(|o| o.did.as_slice()).unwrap_or_default();
+    let frozen = run
+        .orchestrators()
+        .next()
+        .map(|o| o.actions.as_slice())
+        .unwrap_or_default();
     for (i, (at, action)) in frozen.iter().enumerate() {
         if *action == Action::Freeze {
             let until = frozen.get(i + 1).map_or(setup.end, |(at, _)| *at);
@@ -41,18 +46,18 @@ pub(crate) fn histories(run: &FailoverRun, id: &str, side_name: &str) -> Lanes {
             figure = figure.bar(0, at.as_secs(), until.as_secs(), Tone::Cost, "frozen");
         }
     }
-    for trouble in &setup.troubles {
-        let (from, until) = (trouble.from, trouble.end().min(setup.end));
-        let (lane, label) = match trouble.what {
-            Wrong::Cut(Way::Both) => (2, "partition"),
-            Wrong::Cut(Way::FromEast) => (2, "outbound dropped"),
-            Wrong::Cut(Way::ToEast) => (2, "inbound dropped"),
-            Wrong::Away => (0, "down"),
-            Wrong::Crash => (0, "crashed"),
+    for fault in &setup.faults {
+        let (from, until) = (fault.from, fault.end().min(setup.end));
+        let (lane, label) = match fault.kind {
+            SiteFaultKind::Partition(Way::Both) => (2, "partition"),
+            SiteFaultKind::Partition(Way::FromEast) => (2, "outbound dropped"),
+            SiteFaultKind::Partition(Way::ToEast) => (2, "inbound dropped"),
+            SiteFaultKind::Outage => (0, "down"),
+            SiteFaultKind::Crash => (0, "crashed"),
         };
         figure = figure.bar(lane, from.as_secs(), until.as_secs(), Tone::Fail, label);
     }
-    if let Some((coast, only, led)) = run.apart() {
+    if let Some((coast, only, led)) = run.divergence() {
         // The histories diverge only once the other coast is promoted. Until then, the writes are just unreplicated.
         let (from, until) = (only.from, only.until);
         let lane = usize::from(coast == Site::West);
@@ -106,7 +111,7 @@ pub(super) fn decision(run: &FailoverRun, trace: &Trace, id: &str) -> SpaceTime 
         }
     }
     for (i, store) in [(0, run.store(Site::East)), (4, run.store(Site::West))] {
-        for span in &store.took {
+        for span in &store.accepting_periods {
             let (a, b) = (span.from.max(from), span.until.min(until));
             figure = figure.span(i, a.as_secs(), b.as_secs(), figures::Span::Leads, "accepts writes");
         }
@@ -116,7 +121,7 @@ pub(super) fn decision(run: &FailoverRun, trace: &Trace, id: &str) -> SpaceTime 
 
 fn window(run: &FailoverRun) -> (Time, Time) {
     let won = run.orchestrators().flat_map(|o| &o.won).min().copied();
-    let actions = run.orchestrators().flat_map(|o| &o.did);
+    let actions = run.orchestrators().flat_map(|o| &o.actions);
     let froze = actions
         .filter(|(_, action)| *action == Action::Freeze)
         .map(|(at, _)| *at)
@@ -127,7 +132,7 @@ fn window(run: &FailoverRun) -> (Time, Time) {
         (Some(won), _) => (won - ms(800), won + ms(700)),
         (None, Some(froze)) => (froze - ms(800), froze + ms(1_200)),
         (None, None) => {
-            let begin = run.setup.troubles.iter().map(|t| t.from).min().unwrap_or(BEGIN);
+            let begin = run.setup.faults.iter().map(|t| t.from).min().unwrap_or(FAULT_START);
             (begin - ms(500), begin + ms(1_500))
         }
     }

@@ -1,7 +1,7 @@
 //! The applications on one coast. They write to the primary that they know of, and count the accepted writes.
 
 use super::journal::{self, BatchStep};
-use super::{BEGIN, Msg, Setup, store_of};
+use super::{FAULT_START, Msg, Setup, store_of};
 use crate::policy::Site;
 use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
 
@@ -17,12 +17,12 @@ const FINAL_PERIOD: Time = secs(10);
 
 /// The count and total duration of round trips to the primary.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub struct Trips {
+pub struct RoundTrips {
     pub(super) count: u64,
     pub(super) total: Time,
 }
 
-sim::merge!(Trips { count, total });
+sim::merge!(RoundTrips { count, total });
 
 /// The applications on one coast.
 #[derive(Clone, Debug)]
@@ -37,9 +37,9 @@ pub struct Apps {
     /// Writes sent.
     pub(super) offered: u64,
     /// Writes accepted before the timeout.
-    pub(super) taken: u64,
+    pub(super) accepted: u64,
     /// Round trips before the fault, and at the end of the run.
-    pub(super) trips: [Trips; 2],
+    pub(super) round_trips: [RoundTrips; 2],
 }
 
 impl Apps {
@@ -52,8 +52,8 @@ impl Apps {
             primary: Site::East,
             next: Time::ZERO,
             offered: 0,
-            taken: 0,
-            trips: Default::default(),
+            accepted: 0,
+            round_trips: Default::default(),
         }
     }
 
@@ -82,15 +82,15 @@ impl Node for Apps {
 
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
         match msg {
-            Msg::News { epoch, primary } if epoch > self.epoch => {
+            Msg::Heartbeat { epoch, primary } if epoch > self.epoch => {
                 (self.epoch, self.primary) = (epoch, primary);
             }
-            Msg::Took { writes, sent } if cx.now() - sent <= TIMEOUT => {
-                self.taken += u64::from(writes);
+            Msg::Accepted { writes, sent } if cx.now() - sent <= TIMEOUT => {
+                self.accepted += u64::from(writes);
                 journal::record_batch(cx.now(), cx.me(), sent, || BatchStep::Acknowledged);
-                let after_fault = sent >= BEGIN;
+                let after_fault = sent >= FAULT_START;
                 if !after_fault || sent + FINAL_PERIOD >= self.until {
-                    self.trips[usize::from(after_fault)].merge(&Trips { count: 1, total: cx.now() - sent });
+                    self.round_trips[usize::from(after_fault)].merge(&RoundTrips { count: 1, total: cx.now() - sent });
                 }
             }
             _ => {}

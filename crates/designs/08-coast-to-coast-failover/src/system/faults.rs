@@ -17,20 +17,20 @@ pub enum Way {
 
 /// A kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Wrong {
+pub enum SiteFaultKind {
     /// The East's data centre is partitioned from the cloud and the West, in this direction.
-    Cut(Way),
+    Partition(Way),
     /// The East's databases and orchestrator are down but keep their data. Its applications keep running.
-    Away,
+    Outage,
     /// The East's database crashes and loses any writes that were not yet on disk.
     Crash,
 }
 
 /// One fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub struct Trouble {
+pub struct SiteFault {
     /// The kind of fault.
-    pub what: Wrong,
+    pub kind: SiteFaultKind,
     /// When it starts.
     pub from: Time,
     /// How long it lasts. [`Time::MAX`] means forever.
@@ -44,7 +44,7 @@ const PERMANENT_FAULT_WINDOW: Time = secs(170);
 const EAST: [Id; 3] = [EAST_STORE, EAST_ORCHESTRATOR, EAST_APPS];
 const ELSEWHERE: [Id; 4] = [WEST_STORE, CLOUD_ORCHESTRATOR, WEST_ORCHESTRATOR, WEST_APPS];
 
-impl Trouble {
+impl SiteFault {
     /// When the fault ends, or 170 s after its start if it is permanent.
     pub fn end(&self) -> Time {
         match self.lasting {
@@ -54,18 +54,18 @@ impl Trouble {
     }
 
     /// Translates the fault into the engine's schedule.
-    pub(super) fn faults(&self) -> Schedule {
+    pub(super) fn schedule(&self) -> Schedule {
         let some = |ids: &[Id]| FaultTarget::Some(ids.to_vec());
         let outbound = (some(&EAST), FaultKind::Cut { to: some(&ELSEWHERE) });
         let inbound = (some(&ELSEWHERE), FaultKind::Cut { to: some(&EAST) });
-        let faults = match self.what {
-            Wrong::Cut(Way::Both) => vec![outbound, inbound],
-            Wrong::Cut(Way::FromEast) => vec![outbound],
-            Wrong::Cut(Way::ToEast) => vec![inbound],
-            Wrong::Away => vec![(some(&[EAST_STORE, EAST_ORCHESTRATOR]), FaultKind::Down)],
-            Wrong::Crash => vec![(FaultTarget::One(EAST_STORE), FaultKind::Crash)],
+        let faults = match self.kind {
+            SiteFaultKind::Partition(Way::Both) => vec![outbound, inbound],
+            SiteFaultKind::Partition(Way::FromEast) => vec![outbound],
+            SiteFaultKind::Partition(Way::ToEast) => vec![inbound],
+            SiteFaultKind::Outage => vec![(some(&[EAST_STORE, EAST_ORCHESTRATOR]), FaultKind::Down)],
+            SiteFaultKind::Crash => vec![(FaultTarget::One(EAST_STORE), FaultKind::Crash)],
         };
-        let Trouble { from, lasting, .. } = *self;
+        let SiteFault { from, lasting, .. } = *self;
         let fault = |(who, what)| Fault { who, what, from, lasting };
         Schedule(faults.into_iter().map(fault).collect())
     }
@@ -75,13 +75,13 @@ impl Trouble {
 const GENERATOR: u64 = u64::MAX - 8;
 
 /// A flapping link: `cuts` partitions of 3 to 25 s, separated by 10 to 30 s.
-pub fn flapping(seed: u64, cuts: u32) -> Vec<Trouble> {
+pub fn flapping(seed: u64, cuts: u32) -> Vec<SiteFault> {
     let mut rng = Stream::new(seed, GENERATOR);
-    let mut from = super::BEGIN;
+    let mut from = super::FAULT_START;
     (0..cuts)
         .map(|_| {
             let lasting = ms(rng.below(3_000, 25_000));
-            let cut = Trouble { what: Wrong::Cut(Way::Both), from, lasting };
+            let cut = SiteFault { kind: SiteFaultKind::Partition(Way::Both), from, lasting };
             from += lasting + ms(rng.below(10_000, 30_000));
             cut
         })

@@ -1,6 +1,6 @@
 //! The measurements of one or more runs.
 
-use super::apps::Trips;
+use super::apps::RoundTrips;
 use sim::Time;
 use sim::properties::Properties;
 
@@ -39,9 +39,9 @@ pub struct Outcome {
     /// Writes sent.
     pub offered: u64,
     /// Writes accepted before the timeout.
-    pub taken: u64,
+    pub accepted: u64,
     /// Total write downtime in seconds, weighted by the share of writes that failed.
-    pub down_s: f64,
+    pub downtime_s: f64,
     /// Writes that were acknowledged but are missing from the surviving history.
     pub stranded: u64,
     /// Writes acknowledged and lost in a crash.
@@ -51,25 +51,26 @@ pub struct Outcome {
     /// Freezes of a primary.
     pub freezes: u64,
     /// Promotions requested without a majority.
-    pub hopeless: u64,
+    pub promotions_without_majority: u64,
     /// Promotions requested for a site without a database.
-    pub nowhere: u64,
+    pub promotions_without_database: u64,
     /// The longest time, in any run, for which both coasts accepted writes.
-    pub both: Time,
+    pub longest_overlap: Time,
     /// The safety, liveness and coverage properties.
     pub properties: Properties,
     /// Total hours of repair.
     pub repair_h: f64,
     /// Round trips to the primary from the East and from the West, before the fault and at the end of the run.
-    pub trips: [[Trips; 2]; 2],
+    pub round_trips: [[RoundTrips; 2]; 2],
     /// Share of the writes that come from the East.
     pub east_share: f64,
 }
 
 // `east_share` is the same in all pooled runs, so taking the largest value preserves it.
 sim::merge!(Outcome {
-    runs, offered, taken, down_s, stranded, lost, promotions, freezes, hopeless, nowhere, properties, repair_h, trips;
-    largest both, east_share
+    runs, offered, accepted, downtime_s, stranded, lost, promotions, freezes, promotions_without_majority,
+    promotions_without_database, properties, repair_h, round_trips;
+    largest longest_overlap, east_share
 });
 
 impl Outcome {
@@ -78,22 +79,22 @@ impl Outcome {
     }
 
     /// Write downtime per run.
-    pub fn down(&self) -> Time {
-        Time::from_ms_f64(self.per_run(self.down_s) * 1_000.0)
+    pub fn downtime(&self) -> Time {
+        Time::from_ms_f64(self.per_run(self.downtime_s) * 1_000.0)
     }
 
     /// Stranded writes per run.
-    pub fn stranded_each(&self) -> f64 {
+    pub fn stranded_per_run(&self) -> f64 {
         self.per_run(self.stranded as f64)
     }
 
     /// Promotions per run.
-    pub fn promotions_each(&self) -> f64 {
+    pub fn promotions_per_run(&self) -> f64 {
         self.per_run(self.promotions as f64)
     }
 
     /// Freezes of a primary per run.
-    pub fn freezes_each(&self) -> f64 {
+    pub fn freezes_per_run(&self) -> f64 {
         self.per_run(self.freezes as f64)
     }
 
@@ -103,12 +104,12 @@ impl Outcome {
     }
 
     /// The damage score per run: 1 for each failed write, and 5 for each stranded write.
-    pub fn hurt(&self) -> f64 {
-        self.per_run((self.offered - self.taken) as f64 + STRANDED_WEIGHT * self.stranded as f64)
+    pub fn damage(&self) -> f64 {
+        self.per_run((self.offered - self.accepted) as f64 + STRANDED_WEIGHT * self.stranded as f64)
     }
 
     fn page_of(&self, coast: usize, at_end: bool) -> Option<Time> {
-        let Trips { count, total } = self.trips[coast][usize::from(at_end)];
+        let RoundTrips { count, total } = self.round_trips[coast][usize::from(at_end)];
         (count > 0).then(|| PAGE_WORK + total / count * PAGE_CALLS)
     }
 
@@ -136,8 +137,8 @@ impl Outcome {
 }
 
 /// `always`: the coasts never accept writes at the same time.
-pub const ONE_AT_A_TIME: &str = "only one coast accepts writes at a time";
+pub const SINGLE_WRITER: &str = "only one coast accepts writes at a time";
 /// `eventually`: writes are accepted.
-pub const TAKEN_AGAIN: &str = "writes are accepted again";
+pub const WRITES_RESUME: &str = "writes are accepted again";
 /// `sometimes`: there is a promotion.
 pub const PROMOTED: &str = "a coast is promoted";

@@ -5,7 +5,7 @@ use super::{
     CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, Msg, Setup, Status, WEST_APPS, WEST_ORCHESTRATOR,
     WEST_STORE, store_of,
 };
-use crate::policy::{Action, Observation, PAST, Policy, Site};
+use crate::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
 use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
 
 const TICK: u64 = 0;
@@ -32,23 +32,21 @@ pub struct Orchestrator {
     /// When it last voted for another orchestrator.
     granted: Option<Time>,
     /// The election that it has started, if any.
-    bid: Option<(u32, Site)>,
+    election: Option<(u32, Site)>,
     /// When it last heard from another orchestrator, by its own clock.
-    heard: Time,
-    alone: bool,
+    last_heard: Time,
+    is_isolated: bool,
     /// When it last gained or lost its majority.
     changed: Option<Time>,
     /// When the primary last responded, and the replica's last status, by its own clock.
-    answered: Time,
+    last_response: Time,
     replica: (Time, Status),
-    /// Promotions that its policy requested without a majority.
-    pub(super) hopeless: u64,
-    /// Promotions that its policy requested for a site without a database.
-    pub(super) nowhere: u64,
+    pub(super) promotions_without_majority: u64,
+    pub(super) promotions_without_database: u64,
     /// When it won elections.
     pub won: Vec<Time>,
     /// Each change in its policy's action, with the time.
-    pub did: Vec<(Time, Action)>,
+    pub actions: Vec<(Time, Action)>,
 }
 
 impl Orchestrator {
@@ -63,16 +61,16 @@ impl Orchestrator {
             known_since: None,
             promised: 0,
             granted: None,
-            bid: None,
-            heard: Time::ZERO,
-            alone: false,
+            election: None,
+            last_heard: Time::ZERO,
+            is_isolated: false,
             changed: None,
-            answered: Time::ZERO,
+            last_response: Time::ZERO,
             replica: (Time::ZERO, fresh),
-            hopeless: 0,
-            nowhere: 0,
+            promotions_without_majority: 0,
+            promotions_without_database: 0,
             won: Vec::new(),
-            did: Vec::new(),
+            actions: Vec::new(),
         }
     }
 
@@ -85,7 +83,7 @@ impl Orchestrator {
         (self.epoch, self.primary, self.known_since) = (epoch, primary, Some(now));
         self.promised = self.promised.max(epoch);
         // Neither the new primary nor its replica has had a chance to respond yet.
-        self.answered = now;
+        self.last_response = now;
         self.replica.1.behind = (Time::MAX, u64::MAX);
     }
 
@@ -93,7 +91,7 @@ impl Orchestrator {
         for store in [EAST_STORE, WEST_STORE] {
             cx.send(store, Msg::Probe { epoch: self.epoch });
         }
-        let news = Msg::News { epoch: self.epoch, primary: self.primary };
+        let news = Msg::Heartbeat { epoch: self.epoch, primary: self.primary };
         let me = cx.me();
         for other in ALL.into_iter().filter(|id| *id != me).chain([EAST_APPS, WEST_APPS]) {
             cx.send(other, news.clone());
@@ -101,23 +99,23 @@ impl Orchestrator {
     }
 
     fn observe(&mut self, now: Time) -> Observation {
-        let alone = now - self.heard > PEER_TIMEOUT;
-        if alone != self.alone {
-            (self.alone, self.changed) = (alone, Some(self.heard));
+        let is_isolated = now - self.last_heard > PEER_TIMEOUT;
+        if is_isolated != self.is_isolated {
+            (self.is_isolated, self.changed) = (is_isolated, Some(self.last_heard));
         }
         let (at, replica) = self.replica;
-        let unchanged_for = self.changed.map_or(PAST + now, |at| now - at);
+        let unchanged_for = self.changed.map_or(UPTIME_AT_START + now, |at| now - at);
         Observation {
             here: self.here,
             primary: self.primary,
-            with_majority: !alone,
+            with_majority: !is_isolated,
             majority_for: unchanged_for,
-            primary_silent: now - self.answered,
+            primary_silent: now - self.last_response,
             stream_silent: replica.stream_silent + (now - at),
             replica_behind: replica.behind.0,
             writes_behind: replica.behind.1,
             since_promotion: self.known_since.map_or(Time::MAX, |at| now - at),
-            now: PAST + now,
+            now: UPTIME_AT_START + now,
         }
     }
 
@@ -125,15 +123,15 @@ impl Orchestrator {
         let observation = self.observe(cx.clock());
         let action = self.policy.tick(&observation);
         journal::record(cx.now(), cx.me(), || Step::Ticked(observation, action));
-        if self.did.last().map(|(_, last)| *last) != Some(action) {
-            self.did.push((cx.now(), action));
+        if self.actions.last().map(|(_, last)| *last) != Some(action) {
+            self.actions.push((cx.now(), action));
         }
         if let Some(store) = store_of(self.primary) {
             let on = action == Action::Freeze;
             if on {
                 cx.note(|| "freeze");
             }
-            cx.send(store, Msg::Hold { epoch: self.epoch, on });
+            cx.send(store, Msg::Freeze { epoch: self.epoch, on });
         }
         if let Action::Promote(site) = action {
             self.promote(site, cx);
@@ -143,11 +141,11 @@ impl Orchestrator {
     fn promote(&mut self, site: Site, cx: &mut Cx<'_, Msg>) {
         let now = cx.clock();
         if store_of(site).is_none() {
-            self.nowhere += 1;
+            self.promotions_without_database += 1;
         } else if site == self.primary {
             // That site is already the primary.
-        } else if self.alone {
-            self.hopeless += 1;
+        } else if self.is_isolated {
+            self.promotions_without_majority += 1;
         } else if self.granted.is_none_or(|at| now - at >= PEER_TIMEOUT) {
             // After voting, it gives the candidate time to win. Epochs never collide, because each orchestrator uses a
             // different remainder modulo 3.
@@ -155,11 +153,11 @@ impl Orchestrator {
             let next = self.promised.max(self.epoch) + 1;
             let epoch = next + (own + 3 - next % 3) % 3;
             self.promised = epoch;
-            self.bid = Some((epoch, site));
+            self.election = Some((epoch, site));
             let me = cx.me();
             for other in ALL.into_iter().filter(|id| *id != me) {
                 cx.note(|| "request vote");
-                cx.send(other, Msg::Ask { epoch });
+                cx.send(other, Msg::RequestVote { epoch });
             }
         }
     }
@@ -186,13 +184,13 @@ impl Node for Orchestrator {
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<'_, Msg>) {
         if ALL.contains(&from) {
-            self.heard = cx.clock();
+            self.last_heard = cx.clock();
         }
         match msg {
             Msg::Status(status) => {
                 if store_of(self.primary) == Some(from) {
                     if status.epoch == self.epoch && status.leads {
-                        self.answered = cx.clock();
+                        self.last_response = cx.clock();
                     } else if status.epoch <= self.epoch {
                         cx.send(from, Msg::Lead { epoch: self.epoch });
                     }
@@ -200,22 +198,22 @@ impl Node for Orchestrator {
                     self.replica = (cx.clock(), status);
                 }
             }
-            Msg::News { epoch, primary } => self.adopt_primary(epoch, primary, cx),
-            Msg::Ask { epoch } if epoch > self.promised => {
+            Msg::Heartbeat { epoch, primary } => self.adopt_primary(epoch, primary, cx),
+            Msg::RequestVote { epoch } if epoch > self.promised => {
                 self.promised = epoch;
                 self.granted = Some(cx.clock());
                 cx.note(|| "grant vote");
-                cx.send(from, Msg::Grant { epoch });
+                cx.send(from, Msg::Vote { epoch });
             }
-            Msg::Grant { epoch } => {
-                if let Some((bid, site)) = self.bid.filter(|(bid, _)| *bid == epoch) {
-                    self.bid = None;
-                    self.adopt_primary(bid, site, cx);
+            Msg::Vote { epoch } => {
+                if let Some((election, site)) = self.election.filter(|(election, _)| *election == epoch) {
+                    self.election = None;
+                    self.adopt_primary(election, site, cx);
                     self.won.push(cx.now());
                     journal::record(cx.now(), cx.me(), || Step::Won(site));
                     if let Some(store) = store_of(site) {
                         cx.note(|| "promote");
-                        cx.send(store, Msg::Lead { epoch: bid });
+                        cx.send(store, Msg::Lead { epoch: election });
                     }
                 }
             }

@@ -1,7 +1,7 @@
 //! Builds the system, runs it and collects its measurements.
 
 use super::journal::{self, Step};
-use super::measure::{ONE_AT_A_TIME, PROMOTED, Span, TAKEN_AGAIN, overlap};
+use super::measure::{PROMOTED, SINGLE_WRITER, Span, WRITES_RESUME, overlap};
 use super::{
     Apps, CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, Entry, Orchestrator, Outcome, Part, Setup,
     Store, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE,
@@ -56,7 +56,7 @@ impl FailoverRun {
     /// Sets up a run. Each orchestrator gets its own instance of the policy.
     pub fn new(setup: &Setup, mut policy: impl FnMut() -> Box<dyn Policy>, seed: u64) -> FailoverRun {
         let with_jitter = |t: Time| Dist::Uniform(t.scale(0.9), t.scale(1.1));
-        let mut sim = Sim::new(seed, with_jitter(setup.near));
+        let mut sim = Sim::new(seed, with_jitter(setup.local_latency));
         sim.add(Store::new(setup, "East", true).into());
         sim.add(Store::new(setup, "West", false).into());
         for here in [Site::East, Site::Cloud, Site::West] {
@@ -68,12 +68,12 @@ impl FailoverRun {
         sim.links(
             &east,
             &[WEST_STORE, WEST_ORCHESTRATOR, WEST_APPS],
-            with_jitter(setup.across),
+            with_jitter(setup.coast_latency),
         );
         let clock = Clock { ahead: Time::ZERO, drift_ppm: setup.drift_ppm };
         sim.set_clock(EAST_ORCHESTRATOR, clock);
-        for trouble in &setup.troubles {
-            sim.faults(trouble.faults());
+        for fault in &setup.faults {
+            sim.faults(fault.schedule());
         }
         FailoverRun { simulation: Simulation::new(sim), setup: setup.clone() }
     }
@@ -120,7 +120,7 @@ impl FailoverRun {
 
     /// The coast with stranded writes, the period in which it accepted them, and when the other coast was promoted.
     /// `None` if no writes are stranded.
-    pub fn apart(&self) -> Option<(Site, Span, Time)> {
+    pub fn divergence(&self) -> Option<(Site, Span, Time)> {
         let [winner, other] = self.histories();
         let led = *self
             .store(winner)
@@ -141,8 +141,8 @@ impl FailoverRun {
     pub(crate) fn record_ending(&self) {
         for (node, site) in [(EAST_STORE, Site::East), (WEST_STORE, Site::West)] {
             journal::record(self.now(), node, || Step::Ended {
-                accepted: self.store(site).took.clone(),
-                has_stranded_writes: self.apart().is_some_and(|(stranded, ..)| stranded == site),
+                accepted: self.store(site).accepting_periods.clone(),
+                has_stranded_writes: self.divergence().is_some_and(|(stranded, ..)| stranded == site),
             });
         }
     }
@@ -150,9 +150,12 @@ impl FailoverRun {
     /// The results so far.
     pub fn outcome(&self) -> Outcome {
         let [winner, other] = self.histories().map(|site| self.store(site));
-        let (both, both_from) = overlap(&self.store(Site::East).took, &self.store(Site::West).took);
+        let (longest_overlap, both_from) = overlap(
+            &self.store(Site::East).accepting_periods,
+            &self.store(Site::West).accepting_periods,
+        );
         let [east, west] = [0, 1].map(|coast| self.sim.each::<Apps>().nth(coast).expect("there are two coasts"));
-        let (offered, taken) = (east.offered + west.offered, east.taken + west.taken);
+        let (offered, accepted) = (east.offered + west.offered, east.accepted + west.accepted);
         let stranded = divergent_suffix(other.log(), winner.log())
             .iter()
             .map(|e| u64::from(e.writes))
@@ -160,9 +163,9 @@ impl FailoverRun {
         let promotions = (winner.promoted.len() + other.promoted.len()) as u64;
         let now = self.now();
         let mut properties = Properties::new();
-        properties.always(ONE_AT_A_TIME, both_from.is_none(), both_from.unwrap_or(now));
-        let recent = winner.took.last().map_or(Time::ZERO, |span| span.until);
-        properties.eventually(TAKEN_AGAIN, recent + secs(5) >= now.min(self.setup.end), recent);
+        properties.always(SINGLE_WRITER, both_from.is_none(), both_from.unwrap_or(now));
+        let recent = winner.accepting_periods.last().map_or(Time::ZERO, |span| span.until);
+        properties.eventually(WRITES_RESUME, recent + secs(5) >= now.min(self.setup.end), recent);
         properties.sometimes(PROMOTED, promotions > 0, winner.promoted.last().copied().unwrap_or(now));
         let repair_h = match promotions {
             0 => 0.0,
@@ -171,18 +174,18 @@ impl FailoverRun {
         Outcome {
             runs: 1,
             offered,
-            taken,
-            down_s: (offered - taken) as f64 / self.setup.writes_per_s,
+            accepted,
+            downtime_s: (offered - accepted) as f64 / self.setup.writes_per_s,
             stranded,
             lost: winner.lost + other.lost,
             promotions,
             freezes: winner.freezes + other.freezes,
-            hopeless: self.orchestrators().map(|o| o.hopeless).sum(),
-            nowhere: self.orchestrators().map(|o| o.nowhere).sum(),
-            both,
+            promotions_without_majority: self.orchestrators().map(|o| o.promotions_without_majority).sum(),
+            promotions_without_database: self.orchestrators().map(|o| o.promotions_without_database).sum(),
+            longest_overlap,
             properties,
             repair_h,
-            trips: [east.trips, west.trips],
+            round_trips: [east.round_trips, west.round_trips],
             east_share: self.setup.east_share,
         }
     }

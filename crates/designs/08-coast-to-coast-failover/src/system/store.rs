@@ -19,7 +19,7 @@ const CHUNK: usize = 500;
 /// The duration of a sync.
 const SYNC_DURATION: Time = ms(1);
 /// A longer gap between writes ends a period of accepting writes.
-const PAUSE: Time = ms(200);
+const MAX_WRITE_GAP: Time = ms(200);
 
 /// A database.
 #[derive(Clone, Debug, Default)]
@@ -42,10 +42,10 @@ pub struct Store {
     behind: (Time, u64),
     stream_at: Time,
     /// The part of the replication lag that is not due to the network.
-    hold_back: Time,
+    extra_lag: Time,
     group_commit: Time,
     /// The periods in which it accepted writes.
-    pub took: Vec<Span>,
+    pub accepting_periods: Vec<Span>,
     /// Writes that it acknowledged and lost in a crash.
     pub lost: u64,
     /// When it became the primary by promotion.
@@ -65,7 +65,7 @@ impl Store {
             leads,
             // A write also waits for the next stream message, half an interval on average, and then crosses the
             // network.
-            hold_back: setup.lag - setup.across - STREAM_INTERVAL / 2,
+            extra_lag: setup.lag - setup.coast_latency - STREAM_INTERVAL / 2,
             group_commit: setup.group_commit,
             ..Store::default()
         }
@@ -120,9 +120,9 @@ impl Store {
         let now = cx.now();
         self.disk.write(Entry { epoch: self.epoch, writes, at: now });
         self.total += u64::from(writes);
-        match self.took.last_mut() {
-            Some(span) if now - span.until <= PAUSE => span.until = now,
-            _ => self.took.push(Span { from: now, until: now }),
+        match self.accepting_periods.last_mut() {
+            Some(span) if now - span.until <= MAX_WRITE_GAP => span.until = now,
+            _ => self.accepting_periods.push(Span { from: now, until: now }),
         }
     }
 
@@ -170,7 +170,7 @@ impl Store {
             self.heard = now;
         }
         let synced = self.disk.synced();
-        let due = |e: &&Entry| e.at + self.hold_back <= now;
+        let due = |e: &&Entry| e.at + self.extra_lag <= now;
         let from = self.sent.min(synced.len());
         let next = synced[from..].iter().take(CHUNK).take_while(due).count();
         let entries = synced[from..from + next].to_vec();
@@ -196,7 +196,7 @@ impl Node for Store {
                 self.observe_epoch(epoch, cx);
                 if self.leads && self.frozen == 0 {
                     self.accept(writes, cx);
-                    cx.send(from, Msg::Took { writes, sent });
+                    cx.send(from, Msg::Accepted { writes, sent });
                 }
             }
             Msg::Stream { epoch, from: first, entries, newest, writes } => {
@@ -204,9 +204,9 @@ impl Node for Store {
                 self.follow(epoch, first, &entries, (newest, writes), cx);
                 let position = self.log().len();
                 let last = self.log().last().map_or(0, |e| e.epoch);
-                cx.send(from, Msg::Got { epoch: self.epoch, position, last });
+                cx.send(from, Msg::Replicated { epoch: self.epoch, position, last });
             }
-            Msg::Got { epoch, position, last } => {
+            Msg::Replicated { epoch, position, last } => {
                 self.observe_epoch(epoch, cx);
                 if self.leads && epoch == self.epoch {
                     self.on_replica_position(position, last, cx);
@@ -218,7 +218,7 @@ impl Node for Store {
                 let stream_silent = cx.now() - self.stream_at;
                 cx.send(from, Msg::Status(Status { epoch, leads, behind, stream_silent }));
             }
-            Msg::Hold { epoch, on } => {
+            Msg::Freeze { epoch, on } => {
                 self.observe_epoch(epoch, cx);
                 if on && self.leads && self.frozen == 0 {
                     self.freezes += 1;

@@ -33,7 +33,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
             "your policy lifted the freeze during the partition",
         ),
         (
-            kept_writing && o.both > Time::ZERO,
+            kept_writing && o.longest_overlap > Time::ZERO,
             "your policy promoted the West before the East froze",
         ),
         (

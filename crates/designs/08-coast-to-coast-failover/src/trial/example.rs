@@ -99,8 +99,8 @@ pub(crate) fn of(run: &FailedRun<'_, Measured>) -> Option<Draft> {
 }
 
 fn downtime(history: &History, outcome: &Outcome) -> Harm {
-    let down = seconds(outcome.down());
-    let failed = writes((outcome.offered - outcome.taken) as f64);
+    let down = seconds(outcome.downtime());
+    let failed = writes((outcome.offered - outcome.accepted) as f64);
     Harm {
         title: format!("The run had {down} of write downtime"),
         at: history.setup.end,
@@ -133,7 +133,7 @@ fn split_brain(history: &History, outcome: &Outcome) -> Option<Harm> {
         .filter(|(at, _)| (stopped..stopped + PROMPTLY).contains(at));
     let cause =
         soon_after.find(|(_, entry)| entry.site == site && matches!(entry.step, Step::Held { .. } | Step::SteppedDown));
-    let both = seconds(outcome.both);
+    let both = seconds(outcome.longest_overlap);
     Some(Harm {
         title: format!("Both coasts accepted writes for {both}"),
         at: cause.map_or(stopped, |(at, _)| *at),

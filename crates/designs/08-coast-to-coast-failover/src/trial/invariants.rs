@@ -1,7 +1,7 @@
 //! Calls a policy with made-up inputs, for outages that are too long or too rare for the runs to cover.
 
 use super::example::{call, lane};
-use crate::policy::{Action, Observation, PAST, Policy, Site};
+use crate::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
 use crate::probes::HEALTHY;
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::invariants::{Counterexample, Violation};
@@ -69,7 +69,7 @@ impl Script {
 
     /// The steady state at this time.
     fn healthy_at(&self, at: Time) -> Observation {
-        Observation { now: PAST + at, majority_for: PAST + at, ..self.healthy }
+        Observation { now: UPTIME_AT_START + at, majority_for: UPTIME_AT_START + at, ..self.healthy }
     }
 
     /// Holds a condition until the policy takes an action that `ends` it, and quotes that call and the one before.
@@ -90,7 +90,7 @@ impl Script {
     fn quote(&mut self) {
         for (seen, action) in std::mem::take(&mut self.unquoted).into_iter().flatten() {
             self.story
-                .push(Event::decision(seen.now - PAST, call(&seen, action)).on(lane(seen.here)));
+                .push(Event::decision(seen.now - UPTIME_AT_START, call(&seen, action)).on(lane(seen.here)));
         }
     }
 
@@ -181,7 +181,7 @@ fn lifts_freeze(policy: Factory<'_>) -> Option<Counterexample> {
     let mut script = Script::new(policy, Site::East, HEALTHY.replica_behind);
     script.fault(Site::East, "the East is partitioned for more than a day");
     // The partition outlasts each `hold`, so its length comes from the clock.
-    let partitioned: Condition = |healthy, _| isolated(healthy, healthy.now - PAST - MINUTE);
+    let partitioned: Condition = |healthy, _| isolated(healthy, healthy.now - UPTIME_AT_START - MINUTE);
     script.hold(partitioned, HORIZON, |action| action == Action::Freeze)?;
     script.note(Site::East, "the East's database stops accepting writes");
     script.hold(partitioned, HORIZON, |action| action != Action::Freeze)?;
@@ -240,9 +240,9 @@ fn stays_down(policy: Factory<'_>) -> Option<Counterexample> {
     let waits = |script: &mut Script, condition: Condition, lasting| {
         script.hold(condition, lasting, promotes_west).is_none().then_some(())
     };
-    let ignores_loss = |here, had_trouble| {
+    let ignores_loss = |here, had_fault| {
         let mut script = Script::new(policy, here, HEALTHY.replica_behind);
-        if had_trouble {
+        if had_fault {
             script.fault(Site::East, "the link flaps, causing 12 partitions of 5 s");
             for _ in 0..12 {
                 waits(&mut script, unresponsive, secs(5))?;
@@ -257,8 +257,7 @@ fn stays_down(policy: Factory<'_>) -> Option<Counterexample> {
         waits(&mut script, unresponsive, MINUTE * 10)?;
         Some(script)
     };
-    let stuck =
-        |had_trouble| ignores_loss(Site::Cloud, had_trouble).and_then(|_| ignores_loss(Site::West, had_trouble));
+    let stuck = |had_fault| ignores_loss(Site::Cloud, had_fault).and_then(|_| ignores_loss(Site::West, had_fault));
     // The simulated loss already explains a policy that never recovers.
     let mut script = stuck(true).filter(|_| stuck(false).is_none())?;
     script.quote();

@@ -15,7 +15,7 @@ pub(crate) fn describe(e: &Evidence) -> String {
 
 /// Whether the policy has a freeze that this scenario's partitions never triggered.
 pub(super) fn freeze_never_fired(e: &Evidence) -> bool {
-    e.freeze_misses_partition && !e.timing.freeze.occurred() && e.outcome.both > ms(0)
+    e.freeze_misses_partition && !e.timing.freeze.occurred() && e.outcome.longest_overlap > ms(0)
 }
 
 fn is_loss(e: &Evidence) -> bool {
@@ -43,13 +43,13 @@ fn actions(e: &Evidence) -> Vec<String> {
     if o.freezes > 0 && o.page(true).is_none() && !is_loss(e) {
         clauses.push("the primary was still frozen at the end".into());
     }
-    if is_loss(e) && o.promotions + o.hopeless + o.nowhere == 0 {
+    if is_loss(e) && o.promotions + o.promotions_without_majority + o.promotions_without_database == 0 {
         clauses.push("neither surviving orchestrator requested a promotion".into());
     }
-    if o.hopeless > 0 {
+    if o.promotions_without_majority > 0 {
         clauses.push("this policy requested promotions without a majority, which has no effect".into());
     }
-    if o.nowhere > 0 {
+    if o.promotions_without_database > 0 {
         clauses.push("this policy tried to promote a site that has no database, which has no effect".into());
     }
     clauses
@@ -59,13 +59,16 @@ fn results(e: &Evidence) -> Vec<String> {
     let o = &e.outcome;
     let mut clauses = vec![format!(
         "the average run had {} of write downtime, {} stranded and {} of repair",
-        seconds(o.down()),
-        writes(o.stranded_each()),
+        seconds(o.downtime()),
+        writes(o.stranded_per_run()),
         hours_of(o.repair()),
     )];
     // A shorter overlap would be printed as zero.
-    if o.both > ms(50) {
-        clauses.push(format!("both coasts accepted writes for up to {}", seconds(o.both)));
+    if o.longest_overlap > ms(50) {
+        clauses.push(format!(
+            "both coasts accepted writes for up to {}",
+            seconds(o.longest_overlap)
+        ));
     }
     clauses.push(page_afterwards(o.page(true)));
     clauses
@@ -75,7 +78,7 @@ fn results(e: &Evidence) -> Vec<String> {
 fn probe_findings(e: &Evidence) -> Vec<String> {
     let (probes, o) = (&e.probes, &e.outcome);
     let answer = e.scenario.system.chosen.map_or("this policy", |_| "these settings");
-    let never_tried = is_loss(e) && o.promotions + o.hopeless + o.nowhere == 0;
+    let never_tried = is_loss(e) && o.promotions + o.promotions_without_majority + o.promotions_without_database == 0;
     let findings = [
         (
             freeze_never_fired(e),
@@ -116,15 +119,17 @@ pub(crate) fn series(e: &Evidence) -> Vec<Series> {
         worse: Worse::HigherBy(1.0),
     };
     let mut series = vec![
-        promotions.overall(e.outcome.promotions_each()),
-        overlap.overall(e.outcome.both.as_secs()).explaining(&["both_coasts"]),
+        promotions.overall(e.outcome.promotions_per_run()),
+        overlap
+            .overall(e.outcome.longest_overlap.as_secs())
+            .explaining(&["both_coasts"]),
     ];
     // In a flapping link, correct answers differ in how often they freeze.
     if e.scenario.key != "flapping" {
         let freezes = per_run("the number of freezes per run", Worse::HigherBy(0.5));
         series.push(
             freezes
-                .overall(e.outcome.freezes_each())
+                .overall(e.outcome.freezes_per_run())
                 .explaining(&["freezes", "write_downtime"]),
         );
     }

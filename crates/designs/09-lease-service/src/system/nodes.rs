@@ -1,7 +1,7 @@
 //! The workers, lock service and store. The lock service is a single node, and an election is modelled as an outage.
 
 use super::journal::{self, Step};
-use super::{Incident, Late, ROUND, Record, System};
+use super::{Incident, LateWrite, ROUND, Record, System};
 use crate::policy::{Answer, Kind, Observation, Request};
 use sim::{Cx, Id, Node, NodeView, Time, TimerId, ms};
 use std::cell::RefCell;
@@ -23,13 +23,13 @@ pub enum Msg {
     /// Resets a worker for the next incident. This belongs to the experiment, not the design.
     Begin,
     /// Requests or renews the lease. Carries the worker's clock.
-    Ask(Time),
+    Renew(Time),
     /// The fencing token, if the lease was granted, and the clock value from the request.
     Lease(Option<u64>, Time),
     /// A request to the store, with the fencing token, the lease's expiry on the sender's clock, and the true send time.
-    Do(Kind, u64, Time, Time),
+    Request(Kind, u64, Time, Time),
     /// Whether the store accepted a request of this kind with this token.
-    Done(Kind, u64, bool),
+    Response(Kind, u64, bool),
 }
 
 sim::nodes! {
@@ -48,7 +48,7 @@ pub struct Worker {
     policy: Answer,
     record: Shared,
     /// The fencing token of the lease that it believes it holds.
-    holds: Option<u64>,
+    token: Option<u64>,
     /// The token it held when it last started a round.
     decided: u64,
     /// Its clock when it sent the last successful renewal request.
@@ -64,7 +64,7 @@ impl Worker {
             system,
             policy,
             record,
-            holds: None,
+            token: None,
             decided: 0,
             renewed: Time::ZERO,
             timers: [None; 3],
@@ -81,12 +81,15 @@ impl Worker {
 
     /// Starts no more rounds. A round in progress still completes.
     fn stop(&mut self, cx: &mut Cx<Msg>) {
-        self.holds = None;
+        self.token = None;
         self.after(Time::MAX, CHECK, cx);
     }
 
     fn request(&self, kind: Kind, number: u64, cx: &mut Cx<Msg>) {
-        cx.send(STORE, Msg::Do(kind, number, self.renewed + self.system.term, cx.now()));
+        cx.send(
+            STORE,
+            Msg::Request(kind, number, self.renewed + self.system.lease_duration, cx.now()),
+        );
     }
 }
 
@@ -105,36 +108,36 @@ impl Node for Worker {
             Msg::Lease(None, _) => self.stop(cx),
             Msg::Lease(Some(number), asked) => {
                 self.renewed = self.renewed.max(asked);
-                if self.holds != Some(number) {
+                if self.token != Some(number) {
                     self.stop(cx);
-                    self.holds = Some(number);
+                    self.token = Some(number);
                     self.request(Kind::Read, number, cx);
                 }
             }
-            Msg::Done(_, number, false) if self.holds == Some(number) => self.stop(cx),
-            Msg::Done(Kind::Read, number, true) if self.holds == Some(number) => {
+            Msg::Response(_, number, false) if self.token == Some(number) => self.stop(cx),
+            Msg::Response(Kind::Read, number, true) if self.token == Some(number) => {
                 // After a reset, the first worker needs no time to prepare.
                 let incident = *self.record.borrow_mut().current();
-                let prepares = if cx.now() < incident.strikes {
+                let preparation_time = if cx.now() < incident.fault_start {
                     Time::ZERO
                 } else {
-                    incident.prepares
+                    incident.preparation_time
                 };
-                self.after(prepares, CHECK, cx);
+                self.after(preparation_time, CHECK, cx);
             }
             _ => {}
         }
     }
 
     fn timer(&mut self, tag: u64, cx: &mut Cx<Msg>) {
-        match (tag, self.holds) {
+        match (tag, self.token) {
             (RENEW, _) => {
-                cx.send(SERVICE, Msg::Ask(cx.clock()));
-                self.after(self.system.asks, RENEW, cx);
+                cx.send(SERVICE, Msg::Renew(cx.clock()));
+                self.after(self.system.renewal_interval, RENEW, cx);
             }
             (CHECK, Some(number)) => {
                 self.after(ROUND, CHECK, cx);
-                let observation = Observation { silence: cx.clock() - self.renewed, term: self.system.term };
+                let observation = Observation { silence: cx.clock() - self.renewed, term: self.system.lease_duration };
                 let goes_on = self.policy.goes_on(&observation);
                 journal::record(cx.now(), cx.me(), || Step::Checked {
                     observation,
@@ -143,13 +146,13 @@ impl Node for Worker {
                 });
                 if goes_on {
                     self.decided = number;
-                    self.after(self.system.between, WRITE, cx);
+                    self.after(self.system.check_to_write, WRITE, cx);
                 } else {
                     let mut record = self.record.borrow_mut();
                     let is_current = number == record.newest;
                     let incident = record.current();
                     incident.skipped += u64::from(is_current);
-                    incident.skipped_before_fault |= is_current && cx.now() < incident.strikes;
+                    incident.skipped_before_fault |= is_current && cx.now() < incident.fault_start;
                 }
             }
             (WRITE, _) => {
@@ -168,30 +171,30 @@ impl Node for Worker {
     }
 
     fn crash(&mut self) {
-        self.holds = None;
+        self.token = None;
     }
 
     fn is_error(msg: &Msg) -> bool {
-        matches!(msg, Msg::Done(.., false))
+        matches!(msg, Msg::Response(.., false))
     }
 
     fn look(&self, _: Time) -> NodeView {
-        let busy = usize::from(self.holds.is_some());
+        let busy = usize::from(self.token.is_some());
         NodeView { name: self.name, doing: "believes that it holds the lease", busy, ..NodeView::of::<Self>() }
     }
 }
 
 /// Grants and renews the lease.
 pub struct LockService {
-    term: Time,
+    lease_duration: Time,
     record: Shared,
     holder: Id,
     until: Time,
 }
 
 impl LockService {
-    pub(super) fn new(term: Time, record: Shared) -> LockService {
-        LockService { term, record, holder: FIRST, until: Time::ZERO }
+    pub(super) fn new(lease_duration: Time, record: Shared) -> LockService {
+        LockService { lease_duration, record, holder: FIRST, until: Time::ZERO }
     }
 }
 
@@ -199,7 +202,7 @@ impl Node for LockService {
     type Msg = Msg;
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<Msg>) {
-        let Msg::Ask(asked) = msg else { return };
+        let Msg::Renew(asked) = msg else { return };
         let mut record = self.record.borrow_mut();
         let incident = *record.current();
         // Ignore requests from before the reset. The first request after it finds the lease free.
@@ -207,14 +210,14 @@ impl Node for LockService {
             return;
         }
         if incident.renewed > Time::ZERO && incident.granted.is_none() {
-            record.current().unrenewed = incident.unrenewed.max(cx.now() - incident.renewed);
+            record.current().max_renewal_age = incident.max_renewal_age.max(cx.now() - incident.renewed);
         }
         if cx.now() >= self.until || incident.renewed == Time::ZERO {
             self.holder = from;
             record.newest += 1;
         }
         if from == self.holder {
-            self.until = cx.now() + self.term;
+            self.until = cx.now() + self.lease_duration;
             journal::record(cx.now(), from, || Step::Leased { token: record.newest });
             let incident = record.current();
             match from {
@@ -227,7 +230,7 @@ impl Node for LockService {
 
     /// A new leader doesn't know how much of the lease is left, so it allows the full duration.
     fn restart(&mut self, cx: &mut Cx<Msg>) {
-        self.until = cx.now() + self.term;
+        self.until = cx.now() + self.lease_duration;
     }
 }
 
@@ -254,7 +257,7 @@ impl Store {
     fn count_downtime(&mut self, now: Time) {
         let since = std::mem::replace(&mut self.written, now);
         if now - since > ROUND + SLACK {
-            self.record.borrow_mut().current().idle += now - since - ROUND;
+            self.record.borrow_mut().current().downtime += now - since - ROUND;
         }
     }
 }
@@ -282,7 +285,7 @@ impl Node for Store {
     }
 
     fn message(&mut self, from: Id, msg: Msg, cx: &mut Cx<Msg>) {
-        let Msg::Do(kind, number, valid_until, sent) = msg else {
+        let Msg::Request(kind, number, valid_until, sent) = msg else {
             return;
         };
         // A request that was in flight during a reset belongs to no incident.
@@ -294,30 +297,30 @@ impl Node for Store {
             number < self.read && self.record.borrow_mut().current().read.is_some(),
         );
         let request = Request { kind, number, valid_until, now: cx.clock() };
-        let taken = self.policy.accepts(&request);
-        cx.send(from, Msg::Done(kind, number, taken));
-        if kind == Kind::Write && taken && !late {
+        let accepted = self.policy.accepts(&request);
+        cx.send(from, Msg::Response(kind, number, accepted));
+        if kind == Kind::Write && accepted && !late {
             self.count_downtime(now);
         }
         let mut record = self.record.borrow_mut();
         let is_current = number == record.newest;
         journal::record(now, from, || Step::Requested {
             request,
-            accepted: taken,
+            accepted,
             is_holder: is_current,
         });
         let incident = record.current();
-        incident.rejected += u64::from(is_current && !taken);
-        incident.rejected_before_fault |= is_current && !taken && now < incident.strikes;
+        incident.rejected += u64::from(is_current && !accepted);
+        incident.rejected_before_fault |= is_current && !accepted && now < incident.fault_start;
         match kind {
-            Kind::Read if taken => {
+            Kind::Read if accepted => {
                 self.read = self.read.max(number);
                 incident.read = incident.read.or((from == SECOND).then_some(now));
             }
-            Kind::Write if late && (incident.late.is_none() || taken && !incident.is_corrupted()) => {
-                incident.late = Some(Late { sent, arrived: now, taken });
+            Kind::Write if late && (incident.late.is_none() || accepted && !incident.is_corrupted()) => {
+                incident.late = Some(LateWrite { sent, arrived: now, accepted });
             }
-            Kind::Write if taken && from == SECOND => incident.wrote = incident.wrote.or(Some(now)),
+            Kind::Write if accepted && from == SECOND => incident.wrote = incident.wrote.or(Some(now)),
             _ => {}
         }
     }

@@ -8,7 +8,7 @@ use sim::Time;
 pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> {
     let totals = &e.totals;
     // After a rejection, a worker does nothing until its next renewal.
-    let is_mostly_rejections = e.scenario.system.asks * totals.rejected > ROUND * totals.skipped;
+    let is_mostly_rejections = e.scenario.system.renewal_interval * totals.rejected > ROUND * totals.skipped;
     let is_early = fails_without_fault(e, unmet);
     first_true(&[
         (*unmet == CORRUPTED, "your policy accepted a former holder's write"),
@@ -32,7 +32,7 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
 pub(super) fn fails_without_fault(e: &Evidence, unmet: &Objective) -> bool {
     let (system, totals) = (&e.scenario.system, &e.totals);
     // A wrong clock is a fault from the start. The probes' clocks agree.
-    let has_wrong_clock = system.ahead > Time::ZERO || system.slow > 0.0;
+    let has_wrong_clock = system.clock_skew > Time::ZERO || system.clock_drift > 0.0;
     let may_be_the_clock = has_wrong_clock && e.probes.accepts_first_write && e.probes.accepts_second_write;
     // Only every incident will do, because a policy may remember an earlier incident's fault.
     *unmet == DOWNTIME

@@ -4,7 +4,7 @@ pub(super) mod story;
 
 use crate::policy::Kind;
 use crate::system::journal::{Entry, Step, Who};
-use crate::system::{Incident, ROUND, System, Trouble};
+use crate::system::{Incident, IncidentKind, ROUND, System};
 use crate::trial::{CORRUPTED, DOWNTIME, Measured, behaviour};
 use design_kit::example::{Draft, FailedRun, duration};
 use design_kit::format::counted;
@@ -114,7 +114,7 @@ fn corruption(history: &History, system: &System, misconception: Option<&str>) -
     let title = format!("Incident {} corrupted the list", case.number);
     let draft = Draft::story(title, story::corruption(case, system)?).among(victims.len(), "incidents");
     // The worksheet asks when a pause corrupts the list.
-    Some(if system.trouble == Trouble::Pause {
+    Some(if system.fault == IncidentKind::Pause {
         draft.spoiler()
     } else {
         draft
@@ -133,12 +133,12 @@ fn orders(history: &History, system: &System, limit: f64) -> Option<Draft> {
 }
 
 fn downtime(history: &History, system: &System, limit: f64) -> Option<Draft> {
-    let victims = history.cases(|incident| incident.idle.as_secs() > limit);
+    let victims = history.cases(|incident| incident.downtime.as_secs() > limit);
     let case = typical_downtime(&victims, system)?;
     let title = format!(
         "Incident {} had {} of downtime",
         case.number,
-        duration(case.incident.idle)
+        duration(case.incident.downtime)
     );
     Some(Draft::story(title, story::downtime(case, system)).among(victims.len(), "incidents"))
 }
@@ -147,7 +147,7 @@ fn downtime(history: &History, system: &System, limit: f64) -> Option<Draft> {
 /// policy, so an incident in which the policy held up nobody is never chosen.
 pub fn typical_downtime<'a>(victims: &'a [Case<'a>], system: &System) -> Option<&'a Case<'a>> {
     // After a rejection, a worker does nothing until its next renewal.
-    let held_up = |case: &&Case<'_>| ROUND * case.incident.skipped + system.asks * case.incident.rejected;
+    let held_up = |case: &&Case<'_>| ROUND * case.incident.skipped + system.renewal_interval * case.incident.rejected;
     let mut avoidable: Vec<_> = victims.iter().filter(|case| held_up(case) > Time::ZERO).collect();
     avoidable.sort_by_key(held_up);
     avoidable.get(avoidable.len() / 2).copied()

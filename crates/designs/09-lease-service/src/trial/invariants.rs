@@ -70,7 +70,7 @@ impl Run {
     /// Plays the case up to the store's first mistake, and returns that with the story's title.
     fn play(&mut self, successor_writes: bool) -> Option<(&'static str, Violation)> {
         let Case { readers, delay, clock } = self.case;
-        let term = System::default().term;
+        let term = System::default().lease_duration;
         let newest = readers[readers.len() - 1];
         let late_read = readers[0] != 1;
         if clock != Clock::Accurate {
@@ -157,7 +157,7 @@ impl Run {
             {
                 return true;
             }
-            self.now += System::default().asks;
+            self.now += System::default().renewal_interval;
         }
         false
     }
@@ -178,7 +178,7 @@ impl Run {
 
     /// Whether the store accepts a request that arrives at `now`, from a holder that last renewed at `renewed`.
     fn send(&mut self, kind: Kind, number: u64, renewed: Time, now: Time) -> bool {
-        let expires = renewed + System::default().term;
+        let expires = renewed + System::default().lease_duration;
         let valid_until = match (number, self.case.clock) {
             (1, Clock::Ahead) => expires + CLOCK_ERROR,
             (1, Clock::Behind) => expires - CLOCK_ERROR,

@@ -19,26 +19,27 @@ pub(crate) fn first_violation(policy: &dyn Fn() -> Answer) -> Option<Counterexam
 }
 
 /// The partition begins just after a renewal, at time zero, and so does the pause.
-fn check(mut holder: Answer, lasts: Time, pause: Time) -> Option<Counterexample> {
-    let System { term, asks, .. } = System::default();
+fn check(mut holder: Answer, fault_duration: Time, pause: Time) -> Option<Counterexample> {
+    let System { lease_duration, renewal_interval, .. } = System::default();
     let rounds = |span: Time| span.as_ns() / ROUND.as_ns();
-    let mut runs = |silence| holder.goes_on(&Observation { silence, term });
-    let healthy_silence = |round: u64| ROUND * (1 + round % rounds(asks));
-    let decision =
-        |at, silence, runs| Event::decision(at, goes_on_call(&Observation { silence, term }, runs)).on(FIRST);
+    let mut runs = |silence| holder.goes_on(&Observation { silence, term: lease_duration });
+    let healthy_silence = |round: u64| ROUND * (1 + round % rounds(renewal_interval));
+    let decision = |at, silence, runs| {
+        Event::decision(at, goes_on_call(&Observation { silence, term: lease_duration }, runs)).on(FIRST)
+    };
     for round in 0..rounds(HEALTHY) {
         runs(healthy_silence(round));
     }
 
     let mut story = Story::new([FIRST, SERVICE, SECOND, COURIERS]);
-    let span = duration(lasts);
+    let span = duration(fault_duration);
     story.push(
         Event::new(Time::ZERO, "the first worker renews its lease")
             .on(SERVICE)
             .message(SERVICE, FIRST),
     );
     let text = format!("the first worker can't reach the lock service or the store for {span}");
-    story.push(Event::fault(Time::ZERO, text).on(FIRST).until(lasts));
+    story.push(Event::fault(Time::ZERO, text).on(FIRST).until(fault_duration));
     let mut fault = format!("in a partition of {span}");
     if pause > Time::ZERO {
         story.push(
@@ -50,7 +51,7 @@ fn check(mut holder: Answer, lasts: Time, pause: Time) -> Option<Counterexample>
         );
         fault += &format!(" that began with a pause of {}", duration(pause));
     }
-    let handover = term + asks;
+    let handover = lease_duration + renewal_interval;
     story.push(
         Event::new(handover, "the second worker gets the lease")
             .on(SERVICE)
@@ -58,7 +59,7 @@ fn check(mut holder: Answer, lasts: Time, pause: Time) -> Option<Counterexample>
     );
 
     let (mut orders, mut last_order, mut has_skipped) = (0, Time::ZERO, false);
-    for round in rounds(pause) + 1..=rounds(lasts) {
+    for round in rounds(pause) + 1..=rounds(fault_duration) {
         let now = ROUND * round;
         if !runs(now) {
             if !std::mem::replace(&mut has_skipped, true) {
@@ -78,7 +79,7 @@ fn check(mut holder: Answer, lasts: Time, pause: Time) -> Option<Counterexample>
         story.push(last.then("this is the last round that it runs in the partition"));
         story.push(
             Event::failure(
-                lasts,
+                fault_duration,
                 format!("the partition ends; the first worker has sent {orders} without the lease"),
             )
             .on(FIRST),
@@ -97,8 +98,8 @@ fn check(mut holder: Answer, lasts: Time, pause: Time) -> Option<Counterexample>
     if (0..rounds(HEALTHY)).any(|round| runs(healthy_silence(round))) {
         return None;
     }
-    let (granted, healthy) = (lasts + handover, duration(HEALTHY));
-    story.push(Event::fault(lasts, "the partition ends, and the second worker crashes").on(SECOND));
+    let (granted, healthy) = (fault_duration + handover, duration(HEALTHY));
+    story.push(Event::fault(fault_duration, "the partition ends, and the second worker crashes").on(SECOND));
     let text = "the first worker gets the lease again, and every renewal succeeds";
     story.push(Event::new(granted, text).on(SERVICE).message(SERVICE, FIRST));
     story.push(decision(granted + ROUND, ROUND, false).then("it skips this round, and the ones that follow"));

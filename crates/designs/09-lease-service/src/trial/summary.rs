@@ -1,7 +1,7 @@
 //! Describes a failure that matches no misconception.
 
 use crate::probes::{ErraticSkips, STEADY_ROUNDS};
-use crate::system::Trouble;
+use crate::system::IncidentKind;
 use crate::trial::{Evidence, corrupted, format_time};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::percentage;
@@ -10,7 +10,7 @@ use design_kit::format::percentage;
 pub(crate) fn describe(e: &Evidence) -> String {
     let mut lines = [probe_findings(e), results(e)].concat();
     // The holder's deadline is a side issue if the store did the damage.
-    let concerns_store = e.totals.rejected > 0 || e.totals.spoilt > 0;
+    let concerns_store = e.totals.rejected > 0 || e.totals.corrupted > 0;
     lines.insert(if concerns_store { lines.len() } else { 0 }, holder_behaviour(e));
     lines.join("\n")
 }
@@ -19,29 +19,29 @@ fn results(e: &Evidence) -> Vec<String> {
     let totals = &e.totals;
     let mut clauses = vec![format!(
         "the average incident had {} of downtime and {:.1} orders without the lease",
-        format_time(totals.idle_each()),
-        totals.orders_each()
+        format_time(totals.downtime_per_incident()),
+        totals.orders_per_incident()
     )];
-    if totals.spoilt > 0 {
+    if totals.corrupted > 0 {
         clauses.push(format!(
             "{} of incidents corrupted the list, and in {} of those {}, a late write was accepted before the new \
              holder's first write",
             percentage(corrupted(e)),
             totals.corrupted_before_first_write,
-            totals.spoilt
+            totals.corrupted
         ));
     }
     // Smaller averages would be printed as zero.
-    if totals.rejected_each() >= 0.05 {
+    if totals.rejected_per_incident() >= 0.05 {
         clauses.push(format!(
             "the store rejected {:.1} requests per incident from the current holder",
-            totals.rejected_each()
+            totals.rejected_per_incident()
         ));
     }
-    if totals.skipped_each() >= 0.05 {
+    if totals.skipped_per_incident() >= 0.05 {
         clauses.push(format!(
             "the current holder skipped {:.1} rounds per incident",
-            totals.skipped_each()
+            totals.skipped_per_incident()
         ));
     }
     clauses
@@ -85,20 +85,20 @@ pub(crate) fn series(e: &Evidence) -> Vec<Series> {
     let totals = &e.totals;
     let mut series = vec![
         count("the number of the current holder's requests rejected per incident", 0.5)
-            .overall(totals.rejected_each())
+            .overall(totals.rejected_per_incident())
             .explaining(&["downtime"]),
         corruption
             .overall(totals.corrupted_percent())
             .explaining(&["corrupted"]),
         count("the number of orders without the lease per incident", 1.0)
-            .overall(totals.orders_each())
+            .overall(totals.orders_per_incident())
             .explaining(&["orders_without_the_lease"]),
     ];
     // Where the reference skips rounds too, their number would reveal its deadline.
-    if e.scenario.system.trouble == Trouble::Away && e.scenario.key != "long election" {
+    if e.scenario.system.fault == IncidentKind::Outage && e.scenario.key != "long election" {
         series.push(
             count("the number of rounds skipped per incident", 1.0)
-                .overall(totals.skipped_each())
+                .overall(totals.skipped_per_incident())
                 .explaining(&["downtime"]),
         );
     }

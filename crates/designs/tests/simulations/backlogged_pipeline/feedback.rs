@@ -41,11 +41,11 @@ fn wasted_work_is_not_blamed_on_discarded_notifications() {
 #[test]
 fn a_safety_margin_may_cost_an_invoice_only_its_last_minute() {
     operate::made_up_queues()
-        .run(|| Box::new(InOrder { newest: false, spare: Some(mins(1)) }))
+        .run(|| Box::new(InOrder { is_lifo: false, safety_margin: Some(mins(1)) }))
         .assert_passes();
     let (report, example) = failure(|| {
         operate::made_up_queues()
-            .run(|| Box::new(InOrder { newest: false, spare: Some(secs(61)) }))
+            .run(|| Box::new(InOrder { is_lifo: false, safety_margin: Some(secs(61)) }))
             .assert_passes();
     });
     assert_opens_with(&report, "discarded an invoice");

@@ -31,12 +31,12 @@ fn the_headline_and_chart_show_the_counted_period_for_any_run_length() {
 
         let fifo = SystemRun::new(
             &lab_system(&format!("run_lasts={length}")),
-            Box::new(InOrder::PLAIN),
+            Box::new(InOrder::FIFO),
             SEED,
         );
         let counted = fifo.finish().totals().span(mins(10), mins(last));
         let shown = picture.facts.iter().find(|fact| fact.key == "in_time_chosen").unwrap();
-        assert!((shown.value - 100.0 * ratio(counted.in_time, counted.notices)).abs() < 1e-9);
+        assert!((shown.value - 100.0 * ratio(counted.on_time, counted.notifications)).abs() < 1e-9);
 
         // The edges of the outage, at minutes 10 and 40, give the chart's scale.
         let svg = &picture.figures[0].svg.0;

@@ -51,22 +51,22 @@ mod operate {
             customers_retry(),
             combined_faults(),
         ];
-        let answer = || -> Answer { Box::new(InOrder::PLAIN) };
+        let answer = || -> Answer { Box::new(InOrder::FIFO) };
         for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
-            let (from, to) = scenario.system.judged;
+            let (from, to) = scenario.system.measured_period;
             let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
             let row = replay.table.rows.iter().find(|row| row[0] == "notifications on time");
             let counts = totals.span(from, to);
             assert_eq!(
                 row.unwrap()[1],
-                figures::number(100.0 * ratio(counts.in_time, counts.notices), 1, "%")
+                figures::number(100.0 * ratio(counts.on_time, counts.notifications), 1, "%")
             );
         }
     }
 
     #[test]
     fn recording_changes_no_measurement() {
-        let policy = InOrder { newest: true, spare: Some(secs(2)) };
+        let policy = InOrder { is_lifo: true, safety_margin: Some(secs(2)) };
         assert_recording_changes_nothing::<Entry, _, _>(combined_faults(), &|| Box::new(policy));
     }
 }

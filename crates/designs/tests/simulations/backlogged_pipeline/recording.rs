@@ -11,16 +11,20 @@ use designs::backlogged_pipeline::system::{SystemRun, ratio};
 #[test]
 fn every_minute_agrees_with_an_unrecorded_run() {
     let grid = recorded(&LAB, record, "", 200.0).unwrap();
-    let run = SystemRun::new(&lab_system(""), Box::new(InOrder::PLAIN), SEED);
+    let run = SystemRun::new(&lab_system(""), Box::new(InOrder::FIFO), SEED);
     let end = looks_at(&grid, 200);
     for (minute, measured) in run.finish().totals().slices[..200].iter().enumerate() {
         let [backlog, expired] = [0, 1].map(|gauge| &grid.gauges[gauge].values);
         assert_eq!(
             u64::from(backlog[minute + 1]),
-            if measured.waiting > 30 { measured.waiting } else { 0 }
+            if measured.queue_length > 30 {
+                measured.queue_length
+            } else {
+                0
+            }
         );
-        assert_eq!(u64::from(expired[minute + 1] - expired[minute]), measured.vain);
-        let on_time = ratio(measured.in_time, measured.notices);
+        assert_eq!(u64::from(expired[minute + 1] - expired[minute]), measured.wasted);
+        let on_time = ratio(measured.on_time, measured.notifications);
         match end[minute / 8 * grid.rows + minute % 8] {
             Look::Healthy => assert!(on_time > 0.0, "minute {minute}"),
             Look::Broken => assert!(on_time < 1.0, "minute {minute}"),

@@ -10,11 +10,11 @@ use designs::backlogged_pipeline::system::SystemRun;
 #[test]
 fn every_frame_agrees_with_an_unsampled_run() {
     let samples = sampled(&LAB, sample, "workers=9", 100.0).unwrap();
-    let run = SystemRun::new(&lab_system("workers=9"), Box::new(InOrder::PLAIN), SEED);
+    let run = SystemRun::new(&lab_system("workers=9"), Box::new(InOrder::FIFO), SEED);
     for (measured, minute) in run.finish().totals().slices.iter().zip(1..=100) {
         let [backlog, on_time, late, down] = values_at(&samples, minute.into(), ["backlog", "on_time", "late", "down"]);
-        assert_eq!(backlog, measured.waiting as f64);
-        assert!((on_time + late - measured.worked as f64 / 60.0).abs() < 0.11);
+        assert_eq!(backlog, measured.queue_length as f64);
+        assert!((on_time + late - measured.sent as f64 / 60.0).abs() < 0.11);
         // Workers that go down still finish the message that they are sending.
         assert_eq!(down > 0.0, on_time + late <= 0.2, "minute {minute}");
     }

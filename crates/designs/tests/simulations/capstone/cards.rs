@@ -4,7 +4,7 @@ use design_kit::testing;
 use designs::capstone::attack::{CURRENT_AFTER, PLAYED, PROMISED};
 use designs::capstone::internal::{Results, measure, replay, scaled, scenarios, validate};
 use designs::capstone::lab::LAB;
-use designs::capstone::sizing::{World, on_the_table};
+use designs::capstone::sizing::{World, designs_in_brief};
 use designs::capstone::{Card, Fault, percent, trial};
 
 #[test]
@@ -43,7 +43,7 @@ fn a_zone_outage_breaks_b_before_a() {
 #[test]
 fn b_fails_at_the_calculated_load() {
     let world = World::default();
-    let [_, b] = on_the_table();
+    let [_, b] = designs_in_brief();
     let region = 1.0 / world.busy(&b, Fault::Region);
     let limit = CURRENT_AFTER.as_secs();
     let partition = |seconds: u64| world.apply * limit / (world.scans * (seconds as f64 / 2.0 + limit));

@@ -2,7 +2,7 @@
 //! between them.
 
 use designs::capstone::claims::{prefer, turn};
-use designs::capstone::sizing::{World, on_the_table};
+use designs::capstone::sizing::{World, designs_in_brief};
 use designs::capstone::system::{BEFORE, DURING, PHASES, PartitionRun, Scenario, Totals};
 use designs::capstone::{Card, Cards, Choice, Fault, Plan, Proposal, Quantity, at_most, ms, percent, secs};
 use designs::capstone::{attack, choose};
@@ -22,7 +22,7 @@ fn with_two_cache_replicas(proposal: Proposal) -> Choice {
 
 #[test]
 fn the_same_seed_gives_the_same_run() {
-    for choice in on_the_table() {
+    for choice in designs_in_brief() {
         let s = scenario(choice, Fault::Zone);
         assert_eq!(format!("{:?}", run(&s, 3)), format!("{:?}", run(&s, 3)));
         assert_ne!(format!("{:?}", run(&s, 3)), format!("{:?}", run(&s, 4)));
@@ -72,7 +72,7 @@ fn each_quantity_has_at_most_one_crossover() {
 
 #[test]
 fn more_partitions_or_cache_replicas_raise_the_success_rate() {
-    let base = on_the_table()[0];
+    let base = designs_in_brief()[0];
     let answered = |c: Choice| run(&scenario(c, Fault::Zone), 2).answered();
     let baseline = answered(base);
     assert!(answered(Choice { partitions: 120, ..base }) > baseline);
@@ -82,16 +82,16 @@ fn more_partitions_or_cache_replicas_raise_the_success_rate() {
 #[test]
 fn losing_a_cache_also_fails_scans() {
     let [one, two] = [1, 2].map(|cache_copies| {
-        let s = scenario(Choice { cache_copies, ..on_the_table()[0] }, Fault::Zone);
+        let s = scenario(Choice { cache_copies, ..designs_in_brief()[0] }, Fault::Zone);
         run(&s, 1).acknowledged()
     });
     assert!(one < 0.8 && two > 0.9, "{one} {two}");
-    assert!(World::default().busy(&on_the_table()[0], Fault::Zone) > 1.5);
+    assert!(World::default().busy(&designs_in_brief()[0], Fault::Zone) > 1.5);
 }
 
 #[test]
 fn utilisation_matches_the_calculation_and_both_get_the_same_load() {
-    let [a, b] = on_the_table().map(|choice| {
+    let [a, b] = designs_in_brief().map(|choice| {
         let t = run(&scenario(choice, Fault::Nothing), 3);
         let expected = World::default().busy(&choice, Fault::Nothing);
         assert!(
@@ -108,7 +108,7 @@ fn utilisation_matches_the_calculation_and_both_get_the_same_load() {
 
 #[test]
 fn a_region_outage_strands_the_unshipped_scans() {
-    let [a, b] = on_the_table().map(|choice| scenario(choice, Fault::Region));
+    let [a, b] = designs_in_brief().map(|choice| scenario(choice, Fault::Region));
     let stranded = PartitionRun::new(&Scenario { fault: Fault::Nothing, ..b }, 3).would_strand(b.from);
     assert!(stranded > 0.0);
     assert_eq!(PartitionRun::new(&b, 3).finish().stranded(), stranded);
@@ -119,7 +119,7 @@ fn a_region_outage_strands_the_unshipped_scans() {
 #[test]
 fn a_fault_does_not_affect_the_visibility_lag_before_it() {
     for fault in [Fault::Nothing, Fault::NetworkPartition, Fault::Region] {
-        let s = Scenario::new(on_the_table()[1], fault, 120);
+        let s = Scenario::new(designs_in_brief()[1], fault, 120);
         let run = PartitionRun::new(&Scenario { end: s.until + secs(80), ..s }, 3).finish();
         let p99 = run.totals()[BEFORE].ages.quantile(0.99);
         assert!(p99 > ms(1_100) && p99 < ms(1_900), "{fault:?}: {p99:?}");
@@ -128,10 +128,10 @@ fn a_fault_does_not_affect_the_visibility_lag_before_it() {
 
 #[test]
 fn a_partition_makes_views_stale_and_a_login_outage_affects_both() {
-    let [a, b] = on_the_table().map(|choice| run(&scenario(choice, Fault::NetworkPartition), 3));
+    let [a, b] = designs_in_brief().map(|choice| run(&scenario(choice, Fault::NetworkPartition), 3));
     assert!(b.acknowledged() > 0.999 && b.answered() > 0.999);
     assert!(a.ages.quantile(0.99) < ms(10) && b.ages.quantile(0.99) > secs(30));
-    for t in on_the_table().map(|choice| run(&scenario(choice, Fault::Login), 3)) {
+    for t in designs_in_brief().map(|choice| run(&scenario(choice, Fault::Login), 3)) {
         assert!(
             (t.answered() - 0.8).abs() < 0.01 && t.acknowledged() > 0.999,
             "{}",
@@ -144,7 +144,7 @@ fn a_partition_makes_views_stale_and_a_login_outage_affects_both() {
 fn cold_caches_warm_up_and_a_remote_replica_hides_them() {
     let answered = |choice| run(&scenario(choice, Fault::ColdCaches), 3).answered();
     let [a, b] = Proposal::BOTH.map(with_two_cache_replicas);
-    assert!(answered(a) < 0.8 && answered(on_the_table()[1]) < 0.9 && answered(b) > 0.999);
+    assert!(answered(a) < 0.8 && answered(designs_in_brief()[1]) < 0.9 && answered(b) > 0.999);
     let night = scenario(a, Fault::ColdCaches);
     let night = Scenario { load: 0.3, end: night.until + secs(20), ..night };
     let run = PartitionRun::new(&night, 3).finish().totals();

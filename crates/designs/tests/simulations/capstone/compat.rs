@@ -1,14 +1,14 @@
 //! Names and three-part claims from earlier releases.
 
 use designs::capstone::internal::{check_bottleneck, check_crossover, check_predictions};
-use designs::capstone::sizing::on_the_table;
+use designs::capstone::sizing::designs_in_brief;
 use designs::capstone::system::Scenario;
 use designs::capstone::{Choice, Claim, Dollars, Expect, Percent, Proposal, Quantity, Resource};
 
 #[test]
 fn the_former_name_of_a_network_partition_can_be_glob_imported() {
     use designs::capstone::Fault::*;
-    assert_eq!(Scenario::new(on_the_table()[1], Cut, 120).fault, NetworkPartition);
+    assert_eq!(Scenario::new(designs_in_brief()[1], Cut, 120).fault, NetworkPartition);
 }
 
 #[test]

@@ -13,7 +13,7 @@ mod choose {
         customs_at_peak, customs_zone_outage, depots_at_peak, depots_region_outage, depots_zone_outage,
     };
     use designs::capstone::lab::LAB;
-    use designs::capstone::sizing::on_the_table;
+    use designs::capstone::sizing::designs_in_brief;
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
@@ -24,7 +24,7 @@ mod choose {
             customs_at_peak(),
             customs_zone_outage(),
         ];
-        let [_, b] = on_the_table();
+        let [_, b] = designs_in_brief();
         for (scenario, replay) in assert_scenarios_replay(scenarios.map(|choice| choice.scenario), &LAB, &|| b) {
             let summary = replay.summary;
             assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
@@ -37,7 +37,7 @@ mod lab {
     use design_kit::testing;
     use designs::capstone::internal::{FAULT, lab_scenario, settings_for};
     use designs::capstone::lab::LAB;
-    use designs::capstone::sizing::{Fault, Proposal, World, on_the_table};
+    use designs::capstone::sizing::{Fault, Proposal, World, designs_in_brief};
 
     #[test]
     fn batching_changes_nothing() {
@@ -65,9 +65,9 @@ mod lab {
     #[test]
     fn the_defaults_match_the_brief() {
         let values = LAB.knobs.defaults();
-        for (proposal, on_the_table) in Proposal::BOTH.into_iter().zip(on_the_table()) {
+        for (proposal, designs_in_brief) in Proposal::BOTH.into_iter().zip(designs_in_brief()) {
             let s = lab_scenario(&values, proposal);
-            assert_eq!((s.world, s.choice), (World::default(), on_the_table));
+            assert_eq!((s.world, s.choice), (World::default(), designs_in_brief));
         }
     }
 
@@ -81,7 +81,7 @@ mod lab {
             (Fault::ColdCaches, "cold-caches", "caches empty", "4"),
             (Fault::Login, "login", "no identity", "5"),
         ] {
-            let arguments = settings_for(fault, &on_the_table()[0]).arguments;
+            let arguments = settings_for(fault, &designs_in_brief()[0]).arguments;
             assert!(arguments.starts_with(&format!("fault={name} ")), "{arguments}");
             assert_eq!(LAB.knobs.parse(&arguments).get(&FAULT), fault);
             let read = |word| read_knobs(&LAB, [("fault", word)]).unwrap();

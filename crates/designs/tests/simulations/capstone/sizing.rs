@@ -2,21 +2,21 @@
 
 use designs::capstone::prices::out_to_the_internet;
 use designs::capstone::rule::utilisation_limit;
-use designs::capstone::sizing::{BUSY, World, on_the_table};
+use designs::capstone::sizing::{BUSY, World, designs_in_brief};
 use designs::capstone::{Choice, Dollars, Fault, Plan, Proposal};
 use judge::verdict::Kind;
 
 #[test]
 fn the_proposals_meet_the_utilisation_limit_with_warm_caches() {
     let w = World::default();
-    for c in on_the_table() {
+    for c in designs_in_brief() {
         let suited = w.suited(c.proposal);
         assert_eq!(suited.partitions, c.partitions);
         assert!((w.busy(&suited, c.proposal.bought_for()) - BUSY).abs() < 0.01);
         let [operations, bytes, bits] = w.currencies(&c);
         assert!(operations > 2.0 * bytes && operations > 2.0 * bits);
     }
-    assert!(w.busy(&on_the_table()[0], Fault::Zone) > 1.5);
+    assert!(w.busy(&designs_in_brief()[0], Fault::Zone) > 1.5);
 }
 
 #[test]

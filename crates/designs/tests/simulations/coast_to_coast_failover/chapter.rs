@@ -4,7 +4,8 @@ use designs::coast_to_coast_failover::policy::Policy;
 use designs::coast_to_coast_failover::repair::{Givens, catch_up_hours, restore_hours};
 use designs::coast_to_coast_failover::rules::{NeverPromote, Timed};
 use designs::coast_to_coast_failover::system::{
-    BEGIN, FailoverRun, Outcome, PAGE_CALLS, PAGE_WORK, PROMOTED, Setup, TAKEN_AGAIN, Trouble, Way, Wrong,
+    FAULT_START, FailoverRun, Outcome, PAGE_CALLS, PAGE_WORK, PROMOTED, Setup, SiteFault, SiteFaultKind, WRITES_RESUME,
+    Way,
 };
 use designs::coast_to_coast_failover::{
     Action, Answer, Attack, DESIGN, Observation, Site, at_most, attack, calculate, operate,
@@ -24,11 +25,11 @@ fn unfrozen(promote_s: u64) -> Timed {
 }
 
 fn cut(way: Way, lasting_s: u64) -> Setup {
-    Setup::with(Trouble { what: Wrong::Cut(way), from: BEGIN, lasting: secs(lasting_s) })
+    Setup::with(SiteFault { kind: SiteFaultKind::Partition(way), from: FAULT_START, lasting: secs(lasting_s) })
 }
 
 fn lost() -> Setup {
-    Setup::with(Trouble { what: Wrong::Away, from: BEGIN, lasting: Time::MAX })
+    Setup::with(SiteFault { kind: SiteFaultKind::Outage, from: FAULT_START, lasting: Time::MAX })
 }
 
 #[test]
@@ -51,9 +52,9 @@ fn policies_run_on_the_same_arrivals() {
 #[test]
 fn without_faults_every_write_is_accepted_and_nothing_is_promoted() {
     let o = run(&Setup::default(), timed(2, 2), 5);
-    assert_eq!(o.offered, o.taken);
+    assert_eq!(o.offered, o.accepted);
     assert!(o.offered > 19_000);
-    assert_eq!((o.promotions, o.stranded, o.both), (0, 0, Time::ZERO));
+    assert_eq!((o.promotions, o.stranded, o.longest_overlap), (0, 0, Time::ZERO));
 }
 
 #[test]
@@ -75,8 +76,8 @@ fn a_freeze_bounds_stranded_writes_however_long_the_partition() {
     assert_eq!(short.stranded, long.stranded);
     // 0.3 s of all writes and 8 to 9 s of the East's.
     assert!((3_200..3_850).contains(&short.stranded), "{}", short.stranded);
-    assert_eq!(short.both, Time::ZERO);
-    assert!(long.down() > secs(85));
+    assert_eq!(short.longest_overlap, Time::ZERO);
+    assert!(long.downtime() > secs(85));
 }
 
 #[test]
@@ -85,7 +86,7 @@ fn long_timeouts_strand_nothing_in_a_partition_but_cost_downtime_after_a_loss() 
     assert_eq!((o.stranded, o.promotions), (0, 0));
     let o = run(&lost(), timed(120, 110), 1);
     assert_eq!(o.promotions, 1);
-    assert!((119.0..122.0).contains(&o.down().as_secs()), "{:?}", o.down());
+    assert!((119.0..122.0).contains(&o.downtime().as_secs()), "{:?}", o.downtime());
 }
 
 #[test]
@@ -95,14 +96,14 @@ fn a_loss_causes_exactly_one_promotion() {
     for seed in (1..=60).chain([244, 425]) {
         let o = run(&lost(), timed(12, 8), seed);
         assert_eq!(o.promotions, 1, "seed {seed}");
-        assert!(o.down() < secs(14), "seed {seed}: {}", o.down());
+        assert!(o.downtime() < secs(14), "seed {seed}: {}", o.downtime());
     }
 }
 
 #[test]
 fn promoting_a_lagging_replica_strands_its_lag() {
     let stale = |max_lag| {
-        let cut = Trouble { what: Wrong::Cut(Way::Both), from: secs(60), lasting: secs(43) };
+        let cut = SiteFault { kind: SiteFaultKind::Partition(Way::Both), from: secs(60), lasting: secs(43) };
         let setup = Setup { lag: secs(40), ..Setup::with(cut) };
         run(&setup, Timed { max_lag, ..timed(10, 8) }, 1)
     };
@@ -116,7 +117,7 @@ fn a_one_way_partition_is_detected_on_one_side_only() {
     // The East's outbound traffic is dropped. It still hears the others, so it learns of the promotion at once.
     let out = run(&cut(Way::FromEast, 43), timed(10, 8), 1);
     assert_eq!(out.promotions, 1);
-    assert!(out.both < ms(400), "{:?}", out.both);
+    assert!(out.longest_overlap < ms(400), "{:?}", out.longest_overlap);
     // The East's inbound traffic is dropped. It freezes in time, and its writes are still replicated.
     let back = run(&cut(Way::ToEast, 43), timed(10, 8), 1);
     assert_eq!((back.promotions, back.stranded), (1, 0));
@@ -140,7 +141,7 @@ impl Policy for Minority {
 fn a_promotion_without_a_majority_does_nothing_and_is_counted() {
     let o = run(&cut(Way::Both, 20), Minority, 1);
     assert_eq!(o.promotions, 0);
-    assert!(o.hopeless > 10);
+    assert!(o.promotions_without_majority > 10);
 }
 
 #[test]
@@ -149,19 +150,21 @@ fn a_deposed_primary_steps_down_when_the_link_is_back() {
     let (east, west) = (run.store(Site::East), run.store(Site::West));
     assert!(west.leads() && !east.leads());
     assert_eq!(east.epoch(), west.epoch());
-    let healed = BEGIN + secs(30);
+    let healed = FAULT_START + secs(30);
     let [down] = east.stepped_down[..] else {
         panic!("steps down once")
     };
     assert!(down >= healed && down < healed + secs(1), "{down}");
-    assert!(east.took.last().unwrap().until < healed + secs(1));
+    assert!(east.accepting_periods.last().unwrap().until < healed + secs(1));
 }
 
 #[test]
 fn a_crash_loses_what_was_acknowledged_and_not_synced() {
     let crash = |group_commit| {
-        let setup =
-            Setup { group_commit, ..Setup::with(Trouble { what: Wrong::Crash, from: BEGIN, lasting: secs(5) }) };
+        let setup = Setup {
+            group_commit,
+            ..Setup::with(SiteFault { kind: SiteFaultKind::Crash, from: FAULT_START, lasting: secs(5) })
+        };
         run(&setup, NeverPromote, 1)
     };
     let (often, seldom) = (crash(ms(5)), crash(secs(2)));
@@ -173,7 +176,11 @@ fn a_crash_loses_what_was_acknowledged_and_not_synced() {
     );
     // The East is the primary again, and the replica follows it.
     assert_eq!(seldom.promotions, 0);
-    assert!((4.5..6.5).contains(&seldom.down().as_secs()), "{:?}", seldom.down());
+    assert!(
+        (4.5..6.5).contains(&seldom.downtime().as_secs()),
+        "{:?}",
+        seldom.downtime()
+    );
 }
 
 #[test]
@@ -181,7 +188,7 @@ fn a_clock_that_runs_slow_freezes_late() {
     let freeze_at = |drift_ppm| {
         let setup = Setup { drift_ppm, ..cut(Way::Both, 60) };
         let run = FailoverRun::new(&setup, || Box::new(timed(50, 30)), 1).finish();
-        run.store(Site::East).took[0].until - BEGIN
+        run.store(Site::East).accepting_periods[0].until - FAULT_START
     };
     let (right, slow) = (freeze_at(0.0), freeze_at(-100_000.0));
     assert!(right > secs(29) && right < secs(32), "{right}");
@@ -193,9 +200,9 @@ fn a_clock_that_runs_slow_freezes_late() {
 fn properties_are_checked_in_every_run() {
     let held = |o: &Outcome, name: &str| o.properties.results().iter().find(|p| p.name == name).unwrap().holds();
     let recovered = run(&lost(), timed(10, 8), 1);
-    assert!(held(&recovered, TAKEN_AGAIN) && held(&recovered, PROMOTED));
+    assert!(held(&recovered, WRITES_RESUME) && held(&recovered, PROMOTED));
     let waiting = run(&lost(), NeverPromote, 1);
-    assert!(!held(&waiting, TAKEN_AGAIN) && !held(&waiting, PROMOTED));
+    assert!(!held(&waiting, WRITES_RESUME) && !held(&waiting, PROMOTED));
     let split = run(&cut(Way::Both, 43), unfrozen(10), 1);
     assert!(!split.properties.hold());
 }
@@ -282,7 +289,7 @@ impl Policy for Steady {
 fn a_run_starts_after_months_of_healthy_operation() {
     let o = FailoverRun::new(&lost(), || Box::new(Steady), 1).finish().outcome();
     assert_eq!(o.promotions, 1);
-    assert!(o.down() < secs(14), "{}", o.down());
+    assert!(o.downtime() < secs(14), "{}", o.downtime());
 }
 
 /// Would promote, but its freshness check can never pass while the primary is down.
@@ -406,8 +413,8 @@ fn the_default_setup_matches_the_brief() {
     assert_eq!(s.writes_per_s, given("writes"));
     assert_eq!(100.0 * s.east_share, given("east_share"));
     assert_eq!(s.lag.as_secs(), given("lag"));
-    assert_eq!(s.across.as_ms(), given("across"));
-    assert_eq!(s.near.as_ms(), given("near"));
+    assert_eq!(s.coast_latency.as_ms(), given("across"));
+    assert_eq!(s.local_latency.as_ms(), given("near"));
     assert_eq!(s.group_commit.as_ms(), given("group_commit"));
     assert_eq!(s.tick.as_secs(), given("tick"));
     assert_eq!(PAGE_CALLS as f64, given("page_calls"));
@@ -419,5 +426,5 @@ fn the_default_setup_matches_the_brief() {
     assert_eq!(g.by_hand_per_h, given("by_hand"));
     assert_eq!((restore_hours(&g), catch_up_hours(&g, 500.0)), (2.5, 1.25));
     assert!(catch_up_hours(&g, g.replay_per_s).is_infinite());
-    assert_eq!(lost().end.as_secs(), BEGIN.as_secs() + given("watched"));
+    assert_eq!(lost().end.as_secs(), FAULT_START.as_secs() + given("watched"));
 }

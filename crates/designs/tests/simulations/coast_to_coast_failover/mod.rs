@@ -59,7 +59,7 @@ mod lab {
     use design_kit::testing;
     use designs::coast_to_coast_failover::internal::default_setup;
     use designs::coast_to_coast_failover::lab::LAB;
-    use designs::coast_to_coast_failover::system::{BEGIN, Setup, Trouble, Way, Wrong};
+    use designs::coast_to_coast_failover::system::{FAULT_START, Setup, SiteFault, SiteFaultKind, Way};
     use sim::secs;
 
     #[test]
@@ -85,7 +85,8 @@ mod lab {
 
     #[test]
     fn the_defaults_match_the_brief() {
-        let brief = Setup::with(Trouble { what: Wrong::Cut(Way::Both), from: BEGIN, lasting: secs(43) });
+        let brief =
+            Setup::with(SiteFault { kind: SiteFaultKind::Partition(Way::Both), from: FAULT_START, lasting: secs(43) });
         assert_eq!(default_setup(7), brief);
     }
 }

@@ -2,7 +2,7 @@
 
 use design_kit::lab::SEED;
 use designs::coast_to_coast_failover::internal::{Schedule, flapping_failures, freeze_lead, scheduled_setup};
-use designs::coast_to_coast_failover::system::{Span, Way, Wrong, flapping, overlap};
+use designs::coast_to_coast_failover::system::{SiteFaultKind, Span, Way, flapping, overlap};
 use sim::{Time, secs};
 
 #[test]
@@ -17,28 +17,31 @@ fn overlap_sums_the_common_intervals() {
 fn a_flapping_link_is_determined_by_its_seed() {
     assert_eq!(flapping(4, 5), flapping(4, 5));
     assert_ne!(flapping(4, 5), flapping(5, 5));
-    let troubles = flapping(4, 5);
-    assert!(troubles.windows(2).all(|w| w[0].end() + secs(10) <= w[1].from));
+    let faults = flapping(4, 5);
+    assert!(faults.windows(2).all(|w| w[0].end() + secs(10) <= w[1].from));
 }
 
 #[test]
 fn the_start_depends_on_the_seed_and_not_on_the_scenario() {
-    let start = |knobs, seed| scheduled_setup(Schedule::RandomStart, knobs, seed).troubles[0].from;
+    let start = |knobs, seed| scheduled_setup(Schedule::RandomStart, knobs, seed).faults[0].from;
     assert_ne!(start("cut=90", 1), start("cut=90", 2));
     assert_eq!(start("cut=90", 1), start("cut=90 lag=40000", 1));
 }
 
 #[test]
 fn a_one_way_partition_alternates_its_direction() {
-    let fault = |seed| scheduled_setup(Schedule::EitherDirection, "cut=90", seed).troubles[0].what;
-    assert_eq!([1, 2].map(fault), [Way::FromEast, Way::ToEast].map(Wrong::Cut));
+    let fault = |seed| scheduled_setup(Schedule::EitherDirection, "cut=90", seed).faults[0].kind;
+    assert_eq!(
+        [1, 2].map(fault),
+        [Way::FromEast, Way::ToEast].map(SiteFaultKind::Partition)
+    );
 }
 
 #[test]
 fn repeated_faults_do_not_overlap_and_end_before_the_run() {
     let setup = scheduled_setup(Schedule::Repeated, "cut=5", 1);
-    assert!(setup.troubles.windows(2).all(|w| w[0].end() + secs(20) <= w[1].from));
-    assert_eq!(setup.end, setup.troubles[2].end() + secs(30));
+    assert!(setup.faults.windows(2).all(|w| w[0].end() + secs(20) <= w[1].from));
+    assert_eq!(setup.end, setup.faults[2].end() + secs(30));
 }
 
 #[test]

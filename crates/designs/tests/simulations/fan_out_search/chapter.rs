@@ -38,7 +38,7 @@ fn the_same_seed_gives_the_same_run() {
     let two = run(&small(), hedge(18, 6.0), 3);
     assert_eq!(format!("{one:?}"), format!("{two:?}"));
     let other = run(&small(), hedge(18, 6.0), 4);
-    assert_ne!(one.users.mean(), other.users.mean());
+    assert_ne!(one.latencies.mean(), other.latencies.mean());
 }
 
 #[test]
@@ -48,15 +48,15 @@ fn policies_see_the_same_workload() {
     // Hedging 1 ms before the deadline changes almost nothing, and doesn't affect arrivals.
     assert_eq!(wait.queries, late.queries);
     assert_eq!(wait.requests, late.requests);
-    assert_eq!(wait.users.quantile(0.5), late.users.quantile(0.5));
+    assert_eq!(wait.latencies.quantile(0.5), late.latencies.quantile(0.5));
 }
 
 #[test]
 fn every_query_gets_a_response_by_the_deadline() {
     for cell in [
         small(),
-        Cell { machine_off: true, ..small() },
-        Cell { slots: 1, queue: 2, ..small() },
+        Cell { machine_down: true, ..small() },
+        Cell { workers: 1, queue: 2, ..small() },
         Cell {
             storm: Some(Storm { factor: 10.0, share: 1.0, from: secs(1), lasting: secs(2) }),
             ..small()
@@ -65,11 +65,11 @@ fn every_query_gets_a_response_by_the_deadline() {
         for budget in [0.0, 6.0, 100.0] {
             let t = run(&cell, hedge(18, budget), 5);
             assert_eq!(t.requests, t.queries * u64::from(cell.leaves), "{cell:?}");
-            assert_eq!(t.users.len(), t.queries);
+            assert_eq!(t.latencies.len(), t.queries);
             assert!(
-                t.users.quantile(1.0) <= cell.deadline.scale(1.002),
+                t.latencies.quantile(1.0) <= cell.deadline.scale(1.002),
                 "{:?}",
-                t.users.quantile(1.0)
+                t.latencies.quantile(1.0)
             );
             assert!(t.complete <= t.queries);
             assert!(t.hedges <= t.requests);
@@ -83,7 +83,7 @@ fn a_query_waits_for_the_slowest_leaf() {
     let cell = Cell { rate: 20.0, leaves: 69, phases: vec![ms(500), secs(200)], ..Cell::default() };
     let t = run(&cell, NeverHedge, 1);
     // 69 leaves: the leaf's p99, which is 40 ms.
-    let median = t.users.quantile(0.5).as_ms();
+    let median = t.latencies.quantile(0.5).as_ms();
     assert!((38.0..43.0).contains(&median), "{median}");
 }
 
@@ -96,7 +96,7 @@ fn the_hedge_budget_holds_in_a_storm() {
 
 #[test]
 fn a_dead_machine_makes_half_of_the_responses_partial() {
-    let cell = Cell { machine_off: true, ..small() };
+    let cell = Cell { machine_down: true, ..small() };
     let waiting = run(&cell, NeverHedge, 1);
     assert!(
         (0.35..0.60).contains(&waiting.complete_share()),
@@ -109,9 +109,9 @@ fn a_dead_machine_makes_half_of_the_responses_partial() {
 
 #[test]
 fn hedging_does_not_help_with_correlated_latency() {
-    let cell = Cell { shared: 1.0, ..small() };
-    let wait = run(&cell, NeverHedge, 1).users.quantile(0.9).as_ms();
-    let hedging = run(&cell, hedge(20, 100.0), 1).users.quantile(0.9).as_ms();
+    let cell = Cell { correlated_share: 1.0, ..small() };
+    let wait = run(&cell, NeverHedge, 1).latencies.quantile(0.9).as_ms();
+    let hedging = run(&cell, hedge(20, 100.0), 1).latencies.quantile(0.9).as_ms();
     assert!((hedging / wait - 1.0).abs() < 0.05, "{wait} {hedging}");
 }
 
@@ -129,7 +129,7 @@ fn the_defaults_match_the_brief() {
     }
     let cell = Cell::default();
     assert_eq!(f64::from(cell.leaves), given("leaves"));
-    assert_eq!(cell.slots as f64, given("slots"));
+    assert_eq!(cell.workers as f64, given("slots"));
     assert_eq!(cell.queue as f64, given("queue"));
     assert_eq!(cell.rate, given("rate"));
     assert_eq!(cell.network, Time::from_ms_f64(given("network")));
@@ -162,7 +162,7 @@ fn a_policy_that_always_asks_again_does_not_stall_the_run() {
 fn utilisation_never_exceeds_capacity() {
     let storm = Storm { factor: 10.0, share: 1.0, from: secs(1), lasting: secs(3) };
     let cell = Cell { storm: Some(storm), ..small() };
-    let busy = run(&cell, hedge(0, 100.0), 1).busy();
+    let busy = run(&cell, hedge(0, 100.0), 1).utilisation();
     assert!(busy > 0.7 && busy <= 1.0, "{busy}");
 }
 

@@ -14,7 +14,7 @@ use designs::fan_out_search::trial::Measured;
 fn scaled_down<A>(mut scenario: Scenario<A, Measured>) -> Scenario<A, Measured> {
     let cell = &mut scenario.spec.system.cell;
     cell.rate /= 4.0;
-    cell.slots /= 4;
+    cell.workers /= 4;
     cell.queue /= 4;
     scenario
 }

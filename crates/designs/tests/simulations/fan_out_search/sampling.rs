@@ -13,7 +13,7 @@ use designs::fan_out_search::{ms, percent, secs};
 fn without_hedging_the_user_waits_for_an_unrecorded_runs_p90() {
     let cell = Cell { phases: vec![ms(500), ms(15_500)], ..Cell::default() };
     let totals = CellRun::new(&cell, Box::new(NeverHedge), SEED).finish().totals();
-    let p90 = totals[1].users.quantile(0.9).as_ms();
+    let p90 = totals[1].latencies.quantile(0.9).as_ms();
     let samples = sampled(&LAB, sample, "hedge_budget=0", 700.0).unwrap();
     let [waited, takes] = values_at(&samples, 700.0, ["waited", "original_takes"]);
     assert!((waited - p90).abs() < 1.0, "{waited} and {p90}");
@@ -56,7 +56,7 @@ fn a_storms_rates_agree_with_an_unrecorded_run() {
         assert_eq!(rates, [measured.requests, measured.hedges].map(|count| count as f64));
     }
     let [originals, hedges] = values_at(&samples, 5.0, ["originals_load", "hedges_load"]);
-    assert!((originals + hedges - 100.0 * seconds[4].busy()).abs() < 2.0);
+    assert!((originals + hedges - 100.0 * seconds[4].utilisation()).abs() < 2.0);
 }
 
 #[test]

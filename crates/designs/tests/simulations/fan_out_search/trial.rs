@@ -22,9 +22,9 @@ fn hedge() -> Box<dyn Policy> {
 fn each_step_of_the_ramp_is_as_slow_as_it_says() {
     let cell = operate::worsening_slowdown().spec.system.cell;
     let phases = pooled(2, &cell, || Box::new(NeverHedge));
-    let usual = cell.rate / 2.0 * cell.leaf_times().mean().as_secs() / cell.slots as f64;
+    let usual = cell.rate / 2.0 * cell.leaf_times().mean().as_secs() / cell.workers as f64;
     for (step, totals) in cell.ramp.iter().rev().zip(phases.iter().rev()) {
-        let factor = totals.busy() / usual;
+        let factor = totals.utilisation() / usual;
         assert!((factor / step.factor - 1.0).abs() < 0.15, "{factor} in {step:?}");
     }
 }

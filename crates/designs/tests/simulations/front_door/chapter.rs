@@ -2,7 +2,7 @@
 
 use designs::front_door::policy::Policy;
 use designs::front_door::rules::{
-    AllAlike, AtRandom, ByWeight, FewestOfSome, FewestOpen, InTurn, Ties, WithoutFailing,
+    AtRandom, EjectFailing, EqualWeights, LeastConnections, PowerOfChoices, RoundRobin, Ties, WeightedRandom,
 };
 use designs::front_door::system::{Fault, System, SystemRun, Totals};
 use designs::front_door::{Answer, DESIGN, Fleet, Server, Weights, operate};
@@ -14,17 +14,17 @@ fn run(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) 
 }
 
 fn fewest() -> Box<dyn Policy> {
-    Box::new(FewestOpen::new(Ties::Random))
+    Box::new(LeastConnections::new(Ties::Random))
 }
 
 fn counting() -> Box<dyn Policy> {
-    Box::new(FewestOpen { ties: Ties::Random, count_errors: true })
+    Box::new(LeastConnections { ties: Ties::Random, count_errors: true })
 }
 
 fn failing(load: f64, takes: Time) -> System {
     let fault = Fault { takes, from: Time::ZERO, ..Fault::FAST };
-    let judged = (secs(2), secs(20));
-    System { load, faults: vec![fault], judged, end: judged.1, ..System::default() }
+    let measured_period = (secs(2), secs(20));
+    System { load, faults: vec![fault], measured_period, end: measured_period.1, ..System::default() }
 }
 
 /// A value that the brief gives.
@@ -39,7 +39,7 @@ fn the_same_seed_gives_the_same_run() {
     let system = failing(0.6, ms(1));
     let (one, two) = (run(&system, &mut fewest, 3), run(&system, &mut fewest, 3));
     assert_eq!((&one.slices, &one.sent), (&two.slices, &two.sent));
-    assert_eq!(one.users.mean(), two.users.mean());
+    assert_eq!(one.latencies.mean(), two.latencies.mean());
     assert_ne!(one.sent, run(&system, &mut fewest, 4).sent);
 }
 
@@ -49,8 +49,8 @@ fn policies_run_on_the_same_requests() {
     let all = [
         run(&system, &mut fewest, 3),
         run(&system, &mut || Box::new(AtRandom), 3),
-        run(&system, &mut || Box::new(InTurn::default()), 3),
-        run(&system, &mut || Box::new(FewestOfSome { drawn: 2 }), 3),
+        run(&system, &mut || Box::new(RoundRobin::default()), 3),
+        run(&system, &mut || Box::new(PowerOfChoices { choices: 2 }), 3),
     ];
     for t in &all[1..] {
         let requests = |t: &Totals| t.slices.iter().map(|s| s.requests).collect::<Vec<_>>();
@@ -60,16 +60,23 @@ fn policies_run_on_the_same_requests() {
 
 #[test]
 fn every_request_has_exactly_one_outcome() {
-    let silent = Fault { silent: true, ..Fault::FAST };
-    let slow = Fault { first: 4, servers: 3, fails: 0.2, slower: 5.0, ..Fault::FAST };
+    let silent = Fault { hangs: true, ..Fault::FAST };
+    let slow = Fault { first: 4, servers: 3, fails: 0.2, slowdown: 5.0, ..Fault::FAST };
     for faults in [vec![], vec![silent], vec![Fault::FAST, slow]] {
-        let system = System { faults, errors: 0.02, balancers: 3, renewed: ms(50), end: secs(15), ..System::default() };
+        let system = System {
+            faults,
+            errors: 0.02,
+            balancers: 3,
+            count_refresh: ms(50),
+            end: secs(15),
+            ..System::default()
+        };
         for policy in [&mut fewest as &mut dyn FnMut() -> Box<dyn Policy>, &mut counting] {
             let t = run(&system, policy, 5);
-            assert_eq!(t.answered + t.errors + t.timed_out + t.turned_away, t.requests);
-            assert_eq!(t.sent.iter().sum::<u64>() + t.turned_away, t.requests);
-            assert_eq!(t.lost.iter().sum::<u64>(), t.errors + t.timed_out);
-            assert_eq!(t.users.len(), t.answered);
+            assert_eq!(t.answered + t.errors + t.timed_out + t.rejected, t.requests);
+            assert_eq!(t.sent.iter().sum::<u64>() + t.rejected, t.requests);
+            assert_eq!(t.failures.iter().sum::<u64>(), t.errors + t.timed_out);
+            assert_eq!(t.latencies.len(), t.answered);
         }
     }
 }
@@ -86,7 +93,7 @@ fn least_connections_shares_are_inversely_proportional_to_latency() {
 fn two_choices_limit_the_black_hole_and_error_counting_removes_it() {
     let system = failing(0.8, ms(1));
     assert!(run(&system, &mut fewest, 1).share(0) > 0.4);
-    assert!(run(&system, &mut || Box::new(FewestOfSome { drawn: 2 }), 1).share(0) < 0.11);
+    assert!(run(&system, &mut || Box::new(PowerOfChoices { choices: 2 }), 1).share(0) < 0.11);
     assert!(run(&system, &mut counting, 1).share(0) < 0.005);
 }
 
@@ -94,15 +101,15 @@ fn two_choices_limit_the_black_hole_and_error_counting_removes_it() {
 fn ejection_helps_only_while_the_rest_can_carry_the_load() {
     let served = |servers: u32, without: bool| {
         let faults = vec![Fault { servers, ..Fault::FAST }];
-        let system = System { faults, judged: (secs(10), secs(30)), ..System::default() };
+        let system = System { faults, measured_period: (secs(10), secs(30)), ..System::default() };
         let mut policy = || -> Box<dyn Policy> {
             if without {
-                Box::new(ByWeight::new(WithoutFailing))
+                Box::new(WeightedRandom::new(EjectFailing))
             } else {
-                Box::new(ByWeight::new(AllAlike))
+                Box::new(WeightedRandom::new(EqualWeights))
             }
         };
-        run(&system, &mut policy, 1).served()
+        run(&system, &mut policy, 1).success_rate()
     };
     assert!(served(4, true) > served(4, false) + 0.1);
     assert!(served(10, true) < served(10, false) - 0.1);
@@ -112,11 +119,11 @@ fn ejection_helps_only_while_the_rest_can_carry_the_load() {
 fn the_defaults_match_the_brief() {
     let s = System::default();
     assert_eq!(f64::from(s.servers), given("servers"));
-    assert_eq!(s.slots as f64, given("slots"));
-    assert_eq!(s.work.as_ms(), given("work"));
+    assert_eq!(s.workers as f64, given("slots"));
+    assert_eq!(s.service_time.as_ms(), given("work"));
     assert_eq!(s.rate(), given("rate"));
     assert_eq!(100.0 * s.load, given("load"));
-    assert_eq!(s.time_out.as_ms(), given("time_out"));
+    assert_eq!(s.timeout.as_ms(), given("time_out"));
     assert_eq!(s.network.as_ms(), given("network"));
     assert_eq!(s.window.as_secs(), given("window"));
     assert_eq!(Fault::FAST.takes.as_ms(), given("error_takes"));
@@ -166,7 +173,7 @@ fn red_checks_are_blamed_only_when_checks_are_red() {
 
 #[test]
 fn equal_weights_are_blamed_only_when_a_server_fails() {
-    let equal_weights = || -> Answer { Box::new(AllAlike) };
+    let equal_weights = || -> Answer { Box::new(EqualWeights) };
     // No server returns errors in this scenario.
     assert_eq!(slow(equal_weights).belief, None);
     let fast = operate::one_fails_fast()

@@ -3,11 +3,11 @@
 use design_kit::testing::assert_recording_changes_nothing;
 use designs::front_door::internal::{Entry, typical_second};
 use designs::front_door::operate;
-use designs::front_door::rules::AllAlike;
+use designs::front_door::rules::EqualWeights;
 
 #[test]
 fn recording_changes_no_measurement() {
-    assert_recording_changes_nothing::<Entry, _, _>(operate::fault_spreads(), &|| Box::new(AllAlike));
+    assert_recording_changes_nothing::<Entry, _, _>(operate::fault_spreads(), &|| Box::new(EqualWeights));
 }
 
 #[test]

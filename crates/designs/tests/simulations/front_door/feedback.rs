@@ -1,14 +1,14 @@
 //! A verdict blames the right cause, and its example shows that beside the effect.
 
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure};
-use designs::front_door::rules::AllAlike;
+use designs::front_door::rules::EqualWeights;
 use designs::front_door::{Fleet, Server, Weights, at_least, at_most, operate, percent};
 
 #[test]
 fn a_slow_servers_traffic_is_shown_against_its_capacity() {
     let (_, example) = failure(|| {
         operate::eight_are_slow()
-            .run(|| Box::new(AllAlike))
+            .run(|| Box::new(EqualWeights))
             .error_rate(at_most(percent(3)))
             .assert_passes();
     });

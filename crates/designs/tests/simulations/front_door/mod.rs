@@ -25,7 +25,7 @@ mod lab {
 
 mod system {
     use designs::front_door::policy::Policy;
-    use designs::front_door::rules::InTurn;
+    use designs::front_door::rules::RoundRobin;
     use designs::front_door::system::{Fault, System, SystemRun, Totals};
     use sim::Time;
 
@@ -35,20 +35,22 @@ mod system {
 
     #[test]
     fn round_robin_spreads_requests_evenly_without_errors() {
-        let t = run(&System::default(), || Box::new(InTurn::default()));
+        let t = run(&System::default(), || Box::new(RoundRobin::default()));
         let requests = t.requests as f64;
         assert!((requests / (30.0 * 960.0) - 1.0).abs() < 0.03, "{requests}");
         assert!(t.sent.iter().all(|s| (*s as f64 * 20.0 / requests - 1.0).abs() < 0.01));
-        assert!(t.failed() < 1e-3, "{}", t.failed());
+        assert!(t.error_rate() < 1e-3, "{}", t.error_rate());
         // 60% of 160 workers.
-        assert!((t.busy_slots() - 96.0).abs() < 3.0, "{}", t.busy_slots());
+        assert!((t.busy_workers() - 96.0).abs() < 3.0, "{}", t.busy_workers());
     }
 
     #[test]
     fn requests_to_a_hung_server_time_out() {
-        let faults = vec![Fault { silent: true, from: Time::ZERO, ..Fault::FAST }];
-        let t = run(&System { faults, ..System::default() }, || Box::new(InTurn::default()));
-        assert!((t.failed() - 0.05).abs() < 0.002, "{}", t.failed());
+        let faults = vec![Fault { hangs: true, from: Time::ZERO, ..Fault::FAST }];
+        let t = run(&System { faults, ..System::default() }, || {
+            Box::new(RoundRobin::default())
+        });
+        assert!((t.error_rate() - 0.05).abs() < 0.002, "{}", t.error_rate());
         assert_eq!(t.errors, 0);
     }
 }

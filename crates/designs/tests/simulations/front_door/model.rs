@@ -18,7 +18,7 @@ fn shares_add_up_over_runs() {
     let mut sum = one.clone();
     sum.merge(&Totals { sent: vec![4], answered: 4, requests: 4, ..Totals::default() });
     assert_eq!((sum.share(0), sum.share(1), sum.share(9)), (0.625, 0.375, 0.0));
-    assert_eq!((sum.failed(), sum.served()), (0.125, 0.875));
+    assert_eq!((sum.error_rate(), sum.success_rate()), (0.125, 0.875));
 }
 
 /// The fraction of successful requests that take longer than `than` seconds, in an M/M/8 queue at 90% load with a 1
@@ -26,9 +26,9 @@ fn shares_add_up_over_runs() {
 ///
 /// Source: Erlang C for the wait, and an exponential service after it (Harchol-Balter 2013, chapter 14).
 fn slower_than(than: f64) -> f64 {
-    let (slots, offered, work) = (8.0_f64, 7.2, 0.1);
+    let (workers, offered, work) = (8.0_f64, 7.2, 0.1);
     let waits = models::queueing::erlang_c(8, offered).unwrap();
-    let spare = slots - 1.0 - offered;
+    let spare = workers - 1.0 - offered;
     let round_trip = 0.001;
     let slower_than = |t: f64| {
         let t = (t - round_trip) / work;

@@ -1,11 +1,13 @@
 //! The built-in policies.
 
 use designs::front_door::policy::{Choice, Counts, Fleet, Policy, Server, View, Weights};
-use designs::front_door::rules::{ByWeight, FewestOfSome, FewestOpen, FirstNoWeight, LeaveOutSome, Ties};
+use designs::front_door::rules::{
+    CappedEjection, FirstInvalidWeight, LeastConnections, PowerOfChoices, Ties, WeightedRandom,
+};
 use sim::{Stream, Time};
 
-fn view<'a>(open: &'a [u32], counts: &'a [Counts]) -> View<'a> {
-    View { now: Time::ZERO, open, counts, check: &|_| true }
+fn view<'a>(in_flight: &'a [u32], counts: &'a [Counts]) -> View<'a> {
+    View { now: Time::ZERO, in_flight, counts, check: &|_| true }
 }
 
 fn share(policy: &mut dyn Policy, open: &[u32], server: usize) -> f64 {
@@ -19,9 +21,9 @@ fn share(policy: &mut dyn Policy, open: &[u32], server: usize) -> f64 {
 fn ties_are_broken_at_random_or_by_list_order() {
     let open = [3, 1, 2, 1, 1];
     for server in [1, 3, 4] {
-        assert!((share(&mut FewestOpen::new(Ties::Random), &open, server) - 0.333).abs() < 0.02);
+        assert!((share(&mut LeastConnections::new(Ties::Random), &open, server) - 0.333).abs() < 0.02);
     }
-    assert_eq!(share(&mut FewestOpen::new(Ties::First), &open, 1), 1.0);
+    assert_eq!(share(&mut LeastConnections::new(Ties::First), &open, 1), 1.0);
 }
 
 #[test]
@@ -34,7 +36,7 @@ fn failing_servers_beyond_the_cap_get_an_equal_share() {
     let mut random = Stream::new(1, 1);
     let mut taken = [0.0_f64; 5];
     for _ in 0..10_000 {
-        let Choice::Server(i) = LeaveOutSome { most: 1 }.choose(&view(&open, &counts), &mut random) else {
+        let Choice::Server(i) = CappedEjection { max_ejected: 1 }.choose(&view(&open, &counts), &mut random) else {
             panic!("somebody is always there");
         };
         taken[i] += 1e-4;
@@ -48,10 +50,10 @@ fn failing_servers_beyond_the_cap_get_an_equal_share() {
 fn the_least_loaded_server_in_the_sample_wins() {
     // Server 1 is in two samples out of five, and always wins. Server 0 never does.
     let open = [9, 0, 2, 3, 4];
-    assert!((share(&mut FewestOfSome { drawn: 2 }, &open, 1) - 0.4).abs() < 0.02);
-    assert_eq!(share(&mut FewestOfSome { drawn: 2 }, &open, 0), 0.0);
-    assert!((share(&mut FewestOfSome { drawn: 1 }, &open, 0) - 0.2).abs() < 0.02);
-    assert_eq!(share(&mut FewestOfSome { drawn: 5 }, &open, 1), 1.0);
+    assert!((share(&mut PowerOfChoices { choices: 2 }, &open, 1) - 0.4).abs() < 0.02);
+    assert_eq!(share(&mut PowerOfChoices { choices: 2 }, &open, 0), 0.0);
+    assert!((share(&mut PowerOfChoices { choices: 1 }, &open, 0) - 0.2).abs() < 0.02);
+    assert_eq!(share(&mut PowerOfChoices { choices: 5 }, &open, 1), 1.0);
 }
 
 struct Open;
@@ -64,8 +66,8 @@ impl Weights for Open {
 #[test]
 fn the_first_invalid_weight_is_recorded() {
     let counts = [Counts::default(); 3];
-    let first = FirstNoWeight::default();
-    let mut policy = ByWeight::watched(Open, first.clone());
+    let first = FirstInvalidWeight::default();
+    let mut policy = WeightedRandom::watched(Open, first.clone());
     policy.refresh(&view(&[1, 1, 9], &counts));
     assert!(first.get().is_none());
     policy.refresh(&view(&[1, 0, 0], &counts));
@@ -75,13 +77,13 @@ fn the_first_invalid_weight_is_recorded() {
 #[test]
 fn traffic_follows_the_weights_and_all_zero_rejects() {
     let counts = [Counts::default(); 3];
-    let mut policy = ByWeight::new(Open);
+    let mut policy = WeightedRandom::new(Open);
     policy.refresh(&view(&[0, 2, 4], &counts));
     assert_eq!(share(&mut policy, &[0; 3], 0), 0.0);
     assert!((share(&mut policy, &[0; 3], 1) - 0.25).abs() < 0.02);
     policy.refresh(&view(&[0, 1, 0], &counts));
     assert_eq!(
         policy.choose(&view(&[0; 3], &counts), &mut Stream::new(1, 1)),
-        Choice::Nobody
+        Choice::Reject
     );
 }

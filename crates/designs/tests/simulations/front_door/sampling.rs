@@ -5,7 +5,7 @@ use design_kit::lab::SEED;
 use design_kit::recording::Samples;
 use designs::front_door::internal::sample;
 use designs::front_door::lab::LAB;
-use designs::front_door::rules::{FewestOpen, Ties};
+use designs::front_door::rules::{LeastConnections, Ties};
 use designs::front_door::system::{Fault, System, SystemRun};
 
 const PEAK: &str = "load=90 broken=3 run_lasts=60";
@@ -19,12 +19,12 @@ fn final_total(samples: &Samples, name: &str) -> u64 {
 fn every_second_agrees_with_an_unrecorded_run() {
     let samples = sampled(&LAB, sample, "", 30.0).unwrap();
     let system = System { faults: vec![Fault::FAST], ..System::default() };
-    let run = SystemRun::new(&system, &mut || Box::new(FewestOpen::new(Ties::Random)), SEED).finish();
+    let run = SystemRun::new(&system, &mut || Box::new(LeastConnections::new(Ties::Random)), SEED).finish();
     for (second, slice) in (1..=30).zip(run.totals().slices) {
         let [requests, errors] = values_at(&samples, second.into(), ["requests", "errors"]);
         assert_eq!(requests, slice.requests as f64, "second {second}");
         // The odd request is slow enough to time out instead.
-        let timed_out = (slice.requests - slice.answered) as f64 - errors;
+        let timed_out = (slice.requests - slice.succeeded) as f64 - errors;
         assert!((0.0..=1.0).contains(&timed_out), "second {second}: {timed_out}");
     }
 }

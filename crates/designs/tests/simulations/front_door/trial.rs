@@ -6,7 +6,7 @@ use designs::front_door::DESIGN;
 use designs::front_door::internal::{Probes, Variation, system};
 use designs::front_door::operate::{self, Scenario};
 use designs::front_door::policy::{Answer, Fleet, Server, Weights};
-use designs::front_door::rules::{AllAlike, InTurn};
+use designs::front_door::rules::{EqualWeights, RoundRobin};
 use designs::front_door::system::{Fault, System};
 use designs::front_door::trial::Measured;
 use sim::{Time, secs};
@@ -30,12 +30,12 @@ fn all_scenarios() -> Vec<Scenario> {
 
 /// A scenario with a quarter of the workers, and so of the traffic.
 fn scaled_down(mut scenario: Scenario) -> Scenario {
-    scenario.spec.system.slots /= 4;
+    scenario.spec.system.workers /= 4;
     scenario
 }
 
 fn equal_weights() -> Answer {
-    Box::new(AllAlike)
+    Box::new(EqualWeights)
 }
 
 #[test]
@@ -44,7 +44,7 @@ fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
     for (scenario, replay) in assert_scenarios_replay(scenarios, DESIGN.lab, &equal_weights) {
         let measured = Measured::run(&scenario.system, &equal_weights, REPLAY_SEED);
         let row = replay.table.rows.iter().find(|r| r[0] == "success rate").unwrap();
-        assert_eq!(row[1], figures::number(measured.totals.served() * 100.0, 2, "%"));
+        assert_eq!(row[1], figures::number(measured.totals.success_rate() * 100.0, 2, "%"));
     }
 }
 
@@ -102,9 +102,9 @@ fn any_server_can_fail_at_many_times() {
 fn results_line_up_with_the_scenario() {
     let scenario = system("broken=4 run_lasts=10", 6);
     for seed in 1..=3 {
-        let totals = Variation::of(&scenario, seed).run(&mut || Box::new(InTurn::default()), seed);
-        assert_eq!(totals.lost[..4], totals.sent[..4]);
-        assert!(totals.served_between(Time::ZERO, secs(4)) > 0.99);
-        assert!((totals.served_between(secs(6), secs(10)) - 0.8).abs() < 0.01);
+        let totals = Variation::of(&scenario, seed).run(&mut || Box::new(RoundRobin::default()), seed);
+        assert_eq!(totals.failures[..4], totals.sent[..4]);
+        assert!(totals.success_rate_between(Time::ZERO, secs(4)) > 0.99);
+        assert!((totals.success_rate_between(secs(6), secs(10)) - 0.8).abs() < 0.01);
     }
 }

@@ -33,7 +33,10 @@ fn downtime_is_illustrated_by_an_incident_in_which_the_policy_held_up_the_holder
 fn the_animation_shows_one_race_that_only_the_unsafe_policy_loses() {
     let system = System { incidents: 200, ..System::default() };
     let side = |fence| Side { name: "policy", run: SystemRun::new(&system, &|| Rule::new(secs(10), fence).boxed(), 1) };
-    for fences in [[Fence::First, Fence::None], [Fence::None, Fence::First]] {
+    for fences in [
+        [Fence::ReadsAndWrites, Fence::None],
+        [Fence::None, Fence::ReadsAndWrites],
+    ] {
         let watched = with_animation(|| replay(|| Pair::new(fences.map(side)))).watched;
         assert_eq!(watched.len(), 2);
         for (clip, fence) in watched.iter().zip(fences) {

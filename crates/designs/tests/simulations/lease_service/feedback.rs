@@ -36,7 +36,7 @@ fn rejections_before_the_pause_are_not_blamed_on_it() {
 
 #[test]
 fn downtime_that_needs_the_fault_is_blamed_on_it() {
-    let trial = operate::an_election().run(|| Rule::new(secs(3), Fence::First).boxed());
+    let trial = operate::an_election().run(|| Rule::new(secs(3), Fence::ReadsAndWrites).boxed());
     let report = trial.downtime(at_most(secs(1))).report();
     assert!(report.title().ends_with("fails during a leader election"), "{report}");
 }
@@ -69,7 +69,7 @@ fn runs_in_which_writes_never_resume_are_counted() {
         "{stuck}"
     );
     assert_eq!(
-        report(|| Rule::new(secs(10), Fence::First).boxed()).objectives[0].unfinished,
+        report(|| Rule::new(secs(10), Fence::ReadsAndWrites).boxed()).objectives[0].unfinished,
         None
     );
 }

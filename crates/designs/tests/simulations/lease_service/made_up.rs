@@ -15,7 +15,7 @@ struct Changed {
 }
 
 const SOUND: Changed = Changed {
-    rule: Rule::new(secs(10), Fence::First),
+    rule: Rule::new(secs(10), Fence::ReadsAndWrites),
     longest_silence: Time::ZERO,
     goes_on: |runs, _| runs,
     accepts: |accepts, _| accepts,

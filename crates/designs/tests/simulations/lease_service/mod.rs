@@ -73,7 +73,7 @@ mod operate {
 
     #[test]
     fn a_slow_clock_is_not_blamed_if_the_holder_stopped_in_time() {
-        let trial = holder_partitioned().run(|| Box::new(Resumes(Rule::new(secs(10), Fence::First))));
+        let trial = holder_partitioned().run(|| Box::new(Resumes(Rule::new(secs(10), Fence::ReadsAndWrites))));
         let verdict = trial.orders_without_the_lease(at_most(1.0)).verdict();
         assert_eq!(verdict.belief, None, "{verdict}");
         assert!(verdict.instead.contains("the holder would skip"), "{verdict}");
@@ -97,12 +97,12 @@ mod operate {
     #[test]
     fn a_deadline_is_blamed_only_for_the_skips_that_it_explains() {
         let feedback = |answer: fn() -> Answer| an_election().run(answer).downtime(at_most(secs(1))).verdict().instead;
-        let erratic = feedback(|| Box::new(Alternates(Rule::new(secs(10), Fence::First), false)));
+        let erratic = feedback(|| Box::new(Alternates(Rule::new(secs(10), Fence::ReadsAndWrites), false)));
         assert!(
             erratic.contains("skip 5000 of them, starting with round 2"),
             "{erratic}"
         );
-        let hasty = feedback(|| Rule::new(secs(1), Fence::First).boxed());
+        let hasty = feedback(|| Rule::new(secs(1), Fence::ReadsAndWrites).boxed());
         assert!(hasty.contains("when its clock shows 1.0 s"), "{hasty}");
     }
 
@@ -122,14 +122,14 @@ mod operate {
         for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
             let row = replay.table.rows.iter().find(|row| row[0] == "with a corrupted list");
             let measured = Measured::run(&scenario.system, &answer, REPLAY_SEED);
-            assert_eq!(row.unwrap()[1], measured.totals.spoilt.to_string());
+            assert_eq!(row.unwrap()[1], measured.totals.corrupted.to_string());
         }
     }
 
     #[test]
     fn only_a_store_that_ignores_reads_accepts_a_write_before_the_successors_first() {
         let violation = |fence| first_violation(&|| Rule::new(secs(10), fence).boxed());
-        assert!(violation(Fence::First).is_none());
+        assert!(violation(Fence::ReadsAndWrites).is_none());
         let observed = violation(Fence::Writes).unwrap().violation.observed;
         assert!(
             observed.contains("token 2 had read the list, and before its first write"),
@@ -140,18 +140,18 @@ mod operate {
 
 mod system {
     use designs::lease_service::policy::{Fence, Rule};
-    use designs::lease_service::system::{System, SystemRun, Trouble};
+    use designs::lease_service::system::{IncidentKind, System, SystemRun};
     use sim::{Time, secs};
 
-    fn corrupted(system: System, gives_up: Time, fence: Fence) -> f64 {
-        let run = SystemRun::new(&system, &|| Rule::new(gives_up, fence).boxed(), 1);
+    fn corrupted(system: System, deadline: Time, fence: Fence) -> f64 {
+        let run = SystemRun::new(&system, &|| Rule::new(deadline, fence).boxed(), 1);
         run.finish().totals().corrupted_percent()
     }
 
     /// Mirrors reality check R5 on etcd, in which the successor writes before the old holder resumes.
     #[test]
     fn a_clock_check_misses_pauses_between_the_check_and_the_write() {
-        let long = System { lasts: secs(40), tail: false, incidents: 400, ..System::default() };
+        let long = System { fault_duration: secs(40), is_heavy_tailed: false, incidents: 400, ..System::default() };
         assert_eq!(corrupted(long, Time::MAX, Fence::None), 100.0);
         assert!((15.0..25.0).contains(&corrupted(long, secs(10), Fence::None)));
         assert_eq!(
@@ -163,10 +163,10 @@ mod system {
 
     #[test]
     fn fencing_on_the_first_read_prevents_all_corruption() {
-        for trouble in [Trouble::Pause, Trouble::Held, Trouble::Cut] {
-            let system = System { trouble, prepares: secs(20), incidents: 100, ..System::default() };
-            assert!(corrupted(system, Time::MAX, Fence::Writes) > 0.0, "{trouble:?}");
-            assert_eq!(corrupted(system, Time::MAX, Fence::First), 0.0, "{trouble:?}");
+        for fault in [IncidentKind::Pause, IncidentKind::Delay, IncidentKind::Partition] {
+            let system = System { fault, preparation_time: secs(20), incidents: 100, ..System::default() };
+            assert!(corrupted(system, Time::MAX, Fence::Writes) > 0.0, "{fault:?}");
+            assert_eq!(corrupted(system, Time::MAX, Fence::ReadsAndWrites), 0.0, "{fault:?}");
         }
     }
 }

@@ -2,14 +2,14 @@
 
 use design_kit::testing::assert_recording_changes_nothing;
 use designs::look_aside_cache::internal::{Entry, Log, Miss, Symptom};
-use designs::look_aside_cache::rules::OneForAll;
+use designs::look_aside_cache::rules::Coalescing;
 use designs::look_aside_cache::{OnMiss, operate};
 use sim::secs;
 
 #[test]
 fn recording_changes_no_measurement() {
     for scenario in [operate::hot_keys_change(), operate::combined_faults()] {
-        assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(OneForAll::LEASE));
+        assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(Coalescing::LEASE));
     }
 }
 

@@ -1,14 +1,14 @@
 //! A verdict blames the right cause, and its example shows that beside the effect.
 
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure};
-use designs::look_aside_cache::rules::OneForAll;
+use designs::look_aside_cache::rules::Coalescing;
 use designs::look_aside_cache::{Observation, OnError, OnMiss, Policy, at_least, at_most, operate, percent, secs};
 
 #[test]
 fn an_overloaded_database_is_shown_to_refill_nothing() {
     let (_, example) = failure(|| {
         operate::four_cold_nodes()
-            .run(|| Box::new(OneForAll::LEASE))
+            .run(|| Box::new(Coalescing::LEASE))
             .recovery_time(at_most(secs(20)))
             .assert_passes();
     });

@@ -33,7 +33,7 @@ mod operate {
     use designs::look_aside_cache::lab::LAB;
     use designs::look_aside_cache::operate::*;
     use designs::look_aside_cache::policy::Answer;
-    use designs::look_aside_cache::rules::OneForAll;
+    use designs::look_aside_cache::rules::Coalescing;
     use designs::look_aside_cache::trial::Measured;
 
     #[test]
@@ -46,14 +46,14 @@ mod operate {
             database_outage(),
             combined_faults(),
         ];
-        let answer = || -> Answer { Box::new(OneForAll::LEASE) };
+        let answer = || -> Answer { Box::new(Coalescing::LEASE) };
         for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
-            let (from, to) = scenario.system.judged;
+            let (from, to) = scenario.system.measured_period;
             let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
             let row = replay.table.rows.iter().find(|row| row[0] == "success rate");
             assert_eq!(
                 row.unwrap()[1],
-                figures::number(100.0 * totals.served(from, to), 1, "%")
+                figures::number(100.0 * totals.success_rate(from, to), 1, "%")
             );
         }
     }

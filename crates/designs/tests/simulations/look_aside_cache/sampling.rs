@@ -4,13 +4,13 @@ use crate::samples::{sampled, story, values_at};
 use design_kit::lab::SEED;
 use designs::look_aside_cache::internal::{lab_system, sample};
 use designs::look_aside_cache::lab::LAB;
-use designs::look_aside_cache::rules::OneForAll;
+use designs::look_aside_cache::rules::Coalescing;
 use designs::look_aside_cache::system::{SystemRun, ratio};
 
 #[test]
 fn every_frame_agrees_with_an_unrecorded_run() {
     let samples = sampled(&LAB, sample, "run_lasts=40", 30.0).unwrap();
-    let run = SystemRun::new(&lab_system("run_lasts=40"), Box::new(OneForAll::LEASE), SEED);
+    let run = SystemRun::new(&lab_system("run_lasts=40"), Box::new(Coalescing::LEASE), SEED);
     let slices = run.finish().totals().slices;
     for second in 2..=30 {
         let sampled = values_at(&samples, second as f64, ["requests", "misses", "queries", "failing"]);
@@ -20,7 +20,7 @@ fn every_frame_agrees_with_an_unrecorded_run() {
             [last.requests, last.missed, last.queries].map(|count| count as f64)
         );
         // The lab counts a failure in the second of its arrival, which is one timeout earlier.
-        let failing = 100.0 * ratio(before.requests - before.served, before.requests);
+        let failing = 100.0 * ratio(before.requests - before.succeeded, before.requests);
         assert!(
             (sampled[3] - failing).abs() < 2.0,
             "second {second}: {sampled:?} and {failing}"

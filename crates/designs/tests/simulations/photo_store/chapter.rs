@@ -2,15 +2,15 @@
 
 use design_kit::slices::{SLICE, Slice};
 use designs::photo_store::choose;
-use designs::photo_store::sizing::{self, World, on_the_table};
-use designs::photo_store::system::{Phase, Pod, PodRun, SLOW, Totals, steady};
+use designs::photo_store::sizing::{self, World, designs_in_brief};
+use designs::photo_store::system::{Phase, Pod, PodRun, SLOW_LATENCY, Totals, steady};
 use designs::photo_store::{
     Attack, Choice, Configuration, Layout, at_least, at_most, attack, dollars, gb, kb, ms, percent,
 };
 use sim::secs;
 
-fn pod(world: World, choice: Choice, lost: u32, hits: f64) -> Pod {
-    Pod { world, choice, lost, phases: steady(percent(hits), secs(1), secs(6)) }
+fn pod(world: World, choice: Choice, machines_down: u32, hits: f64) -> Pod {
+    Pod { world, choice, machines_down, phases: steady(percent(hits), secs(1), secs(6)) }
 }
 
 fn run(pod: &Pod, seed: u64) -> Totals {
@@ -33,7 +33,7 @@ fn more_of_any_resource_lowers_latency() {
     let world = World::default();
     let p99 = |machines, memory: u32, lost, hits| {
         let choice = Choice { layout: Layout::Files, memory: gb(memory), ..needles(machines) };
-        run(&pod(world, choice, lost, hits), 1).times.quantile(0.99)
+        run(&pod(world, choice, lost, hits), 1).latencies.quantile(0.99)
     };
     let base = p99(8, 48, 1, 85.0);
     assert!(p99(10, 48, 1, 85.0) < base, "machines");
@@ -45,7 +45,7 @@ fn more_of_any_resource_lowers_latency() {
 #[test]
 fn the_layouts_perform_equally_with_all_metadata_in_memory() {
     let world = World::default();
-    let [files, needles] = on_the_table().map(|c| Choice { memory: gb(128), ..c });
+    let [files, needles] = designs_in_brief().map(|c| Choice { memory: gb(128), ..c });
     let [a, b] = [files, needles].map(|c| run(&pod(world, c, 1, 80.0), 2));
     assert_eq!((a.reads, a.operations), (b.reads, b.operations));
     assert!(world.price(&files) > world.price(&needles));
@@ -54,10 +54,10 @@ fn the_layouts_perform_equally_with_all_metadata_in_memory() {
 #[test]
 fn only_relaxing_the_bottleneck_helps() {
     let (world, choice) = (World::default(), needles(6));
-    let p99 = |world, choice| run(&pod(world, choice, 1, 80.0), 5).times.quantile(0.99);
+    let p99 = |world, choice| run(&pod(world, choice, 1, 80.0), 5).latencies.quantile(0.99);
     let baseline = p99(world, choice);
-    let (min, max) = world.operation;
-    let faster_disks = World { operation: (min * 10 / 11, max * 10 / 11), ..world };
+    let (min, max) = world.operation_time;
+    let faster_disks = World { operation_time: (min * 10 / 11, max * 10 / 11), ..world };
     assert!(p99(faster_disks, choice) < baseline.scale(0.9));
     assert_eq!(p99(World { space: world.space * 1.1, ..world }, choice), baseline);
     assert_eq!(p99(world, Choice { memory: choice.memory * 1.1, ..choice }), baseline);
@@ -132,13 +132,17 @@ fn brief(choice: Choice, lost: u32, hits: f64) -> Totals {
 
 #[test]
 fn disk_utilisation_matches_the_calculation() {
-    let (w, [files, needles]) = (World::default(), on_the_table());
+    let (w, [files, needles]) = (World::default(), designs_in_brief());
     for (choice, lost, hits) in [(needles, 0, 90.0), (needles, 1, 80.0), (files, 0, 90.0)] {
         let t = brief(choice, lost, hits);
-        let asked = w.asked(&choice, percent(hits), lost);
-        assert!((t.busy() - asked).abs() < 0.03, "{} against {asked}", t.busy());
-        assert!((t.per_read() - w.per_read(&choice)).abs() < 0.02);
-        assert_eq!((t.unreadable, t.given_up), (0, 0));
+        let asked = w.read_load(&choice, percent(hits), lost);
+        assert!(
+            (t.utilisation() - asked).abs() < 0.03,
+            "{} against {asked}",
+            t.utilisation()
+        );
+        assert!((t.operations_per_read() - w.operations_per_read(&choice)).abs() < 0.02);
+        assert_eq!((t.unreadable, t.rejected), (0, 0));
     }
 }
 
@@ -146,14 +150,14 @@ fn disk_utilisation_matches_the_calculation() {
 fn mean_latency_matches_pollaczek_khinchine() {
     // Uniform from 3 to 17 ms gives a mean of 10 ms and c² = 0.163. The mean wait is ρ/(1−ρ) · (1+c²)/2 · 10 ms.
     let wait = 0.7 / 0.3 * (1.0 + 0.1633) / 2.0 * 10.0;
-    let mean = brief(on_the_table()[1], 1, 80.0).times.mean().as_ms();
+    let mean = brief(designs_in_brief()[1], 1, 80.0).latencies.mean().as_ms();
     assert!((mean - 10.0 - wait).abs() < 2.0, "{mean} ms");
 }
 
 #[test]
 fn reads_fail_when_all_their_replicas_are_down() {
     let unreadable = |copies, lost| {
-        let t = brief(Choice { copies, ..on_the_table()[1] }, lost, 90.0);
+        let t = brief(Choice { copies, ..designs_in_brief()[1] }, lost, 90.0);
         t.unreadable as f64 / t.reads as f64
     };
     assert!((unreadable(1, 1) - 1.0 / 6.0).abs() < 0.02);
@@ -170,15 +174,15 @@ fn photos_that_do_not_fit_are_unreadable() {
 
 #[test]
 fn a_hit_rate_drop_leaves_a_backlog_if_there_are_too_few_disks() {
-    let phases = [(5, 90), (10, 80), (30, 90)].map(|(s, hits)| Phase { until: secs(s), hits: percent(hits) });
-    let (world, choice) = (World::default(), on_the_table()[0]);
-    let run = PodRun::new(&Pod { world, choice, lost: 0, phases: phases.to_vec() }, 1);
+    let phases = [(5, 90), (10, 80), (30, 90)].map(|(s, hits)| Phase { until: secs(s), hit_rate: percent(hits) });
+    let (world, choice) = (World::default(), designs_in_brief()[0]);
+    let run = PodRun::new(&Pod { world, choice, machines_down: 0, phases: phases.to_vec() }, 1);
     let run = run.with_slices().finish();
     let [before, fall, after] = [0, 1, 2].map(|phase| run.totals_of(phase));
     assert!((fall.reads as f64 / before.reads as f64 - 2.0).abs() < 0.1);
-    assert!(fall.times.quantile(0.5) > before.times.quantile(0.5) * 4);
-    assert!(after.times.quantile(0.99) > ms(100));
-    let slow = |s: &Slice| s.quantile_ms(0.5) > Some(SLOW.as_ms());
+    assert!(fall.latencies.quantile(0.5) > before.latencies.quantile(0.5) * 4);
+    assert!(after.latencies.quantile(0.99) > ms(100));
+    let slow = |s: &Slice| s.quantile_ms(0.5) > Some(SLOW_LATENCY.as_ms());
     let last = run.slices().iter().rposition(slow).expect("some are slow") as u64;
     // 5 s at 128% load leaves 1.4 s of work, which drains in about 4 s at 64% load.
     assert!(SLICE * last > secs(10) && SLICE * last < secs(17), "slice {last}");

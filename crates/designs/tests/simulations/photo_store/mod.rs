@@ -14,12 +14,12 @@ mod choose {
         photos_in_the_bad_hour,
     };
     use designs::photo_store::lab::LAB;
-    use designs::photo_store::sizing::{Choice, on_the_table};
+    use designs::photo_store::sizing::{Choice, designs_in_brief};
     use designs::photo_store::system::{PodRun, Totals};
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-        let choice = || Choice { machines: 5, ..on_the_table()[0] };
+        let choice = || Choice { machines: 5, ..designs_in_brief()[0] };
         let scenarios = [
             photos_at_the_daily_peak(),
             photos_in_the_bad_hour(),
@@ -36,7 +36,7 @@ mod choose {
 
     #[test]
     fn a_replay_compares_with_a_store_that_has_space_for_its_replicas() {
-        let choice = Choice { machines: 8, copies: 1, ..on_the_table()[1] };
+        let choice = Choice { machines: 8, copies: 1, ..designs_in_brief()[1] };
         let mut scenario = archive_in_the_bad_hour().scenario.spec;
         scenario.system.choice = choice;
         let replay = Totals::replay(&scenario, &|| choice, 3);
@@ -54,13 +54,13 @@ mod choose {
 
     #[test]
     fn a_replay_shows_the_results_of_one_run() {
-        let choice = Choice { machines: 5, ..on_the_table()[1] };
+        let choice = Choice { machines: 5, ..designs_in_brief()[1] };
         let mut scenario = photos_in_the_bad_hour().scenario.spec;
         scenario.system.choice = choice;
         let totals = PodRun::new(&scenario.system, 3).finish().totals();
         let replay = Totals::replay(&scenario, &|| choice, 3);
         let row = replay.table.rows.iter().find(|r| r[0] == "disk utilisation").unwrap();
-        assert_eq!(row[2], figures::number(totals[1].busy() * 100.0, 0, "%"));
+        assert_eq!(row[2], figures::number(totals[1].utilisation() * 100.0, 0, "%"));
         assert_ne!(row[1], row[2]);
     }
 }
@@ -69,7 +69,7 @@ mod lab {
     use design_kit::testing;
     use designs::photo_store::internal::default_pod;
     use designs::photo_store::lab::LAB;
-    use designs::photo_store::sizing::{Layout, World, on_the_table};
+    use designs::photo_store::sizing::{Layout, World, designs_in_brief};
 
     #[test]
     fn batching_changes_nothing() {
@@ -85,12 +85,12 @@ mod lab {
     fn the_defaults_match_the_brief() {
         let pod = default_pod(Layout::Files);
         assert_eq!(pod.world, World::default());
-        assert_eq!(pod.choice, on_the_table()[0]);
+        assert_eq!(pod.choice, designs_in_brief()[0]);
     }
 }
 
 mod sizing {
-    use designs::photo_store::sizing::{World, on_the_table};
+    use designs::photo_store::sizing::{World, designs_in_brief};
     use models::storage;
 
     /// Learners read the primers before committing the worksheet, so the calculators' defaults must not give away its
@@ -102,9 +102,9 @@ mod sizing {
             m.call(&defaults).unwrap()
         };
         let w = World::default();
-        let growth = w.reads(w.bad_hits()) / w.reads(w.hits);
+        let growth = w.reads(w.bad_hour_hit_rate()) / w.reads(w.hit_rate);
         assert!(default_outputs(&models::caches::MISSES)[2] < 0.8 * growth);
-        let disks = w.disks(&on_the_table()[1]);
+        let disks = w.disks(&designs_in_brief()[1]);
         for (output, brief) in
             default_outputs(&storage::NEEDS)
                 .into_iter()

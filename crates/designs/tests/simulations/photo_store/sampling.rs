@@ -4,19 +4,19 @@ use crate::samples::{sampled, values_at};
 use design_kit::lab::SEED;
 use designs::photo_store::internal::{default_pod, sample};
 use designs::photo_store::lab::LAB;
-use designs::photo_store::sizing::{Layout, PROMISE};
+use designs::photo_store::sizing::{Layout, P99_SLO};
 use designs::photo_store::system::{Pod, PodRun};
 use sim::secs;
 
 #[test]
 fn the_queues_and_rates_agree_with_an_unsampled_run() {
     let samples = sampled(&LAB, sample, "machines=4 machines_lost=1", 30.0).unwrap();
-    let mut pod = Pod { lost: 1, ..default_pod(Layout::Needles) };
+    let mut pod = Pod { machines_down: 1, ..default_pod(Layout::Needles) };
     pod.choice.machines = 4;
     let mut run = PodRun::new(&pod, SEED);
     run.sim.run_until(secs(30));
     let totals = run.totals();
-    let in_flight: u64 = totals.iter().map(|totals| totals.reads - totals.times.len()).sum();
+    let in_flight: u64 = totals.iter().map(|totals| totals.reads - totals.latencies.len()).sum();
     let piled = |name: &str| samples.counts[name].iter().map(|machine| machine[30]).sum::<u64>();
     assert_eq!(piled("timely") + piled("late"), in_flight);
     assert_eq!(piled("timely"), 36 * 13, "a disk serves 13 reads in 130 ms");
@@ -26,7 +26,7 @@ fn the_queues_and_rates_agree_with_an_unsampled_run() {
     let [reads] = values_at(&samples, 30.0, ["reads"]);
     assert!((totals[2].reads as f64 / 20.0 / reads - 1.0).abs() < 0.01, "{reads}");
     let drawn = samples.series["slow"][11..].iter().sum::<f64>() / 20.0;
-    let measured = 100.0 * run.finish().totals_of(2).times.share_above(PROMISE);
+    let measured = 100.0 * run.finish().totals_of(2).latencies.share_above(P99_SLO);
     assert!((drawn - measured).abs() < 1.0, "{drawn} against {measured}");
 }
 

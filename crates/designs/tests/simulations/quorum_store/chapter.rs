@@ -3,7 +3,7 @@
 use designs::quorum_store::policy::Policy;
 use designs::quorum_store::rules::{Merge, Rule};
 use designs::quorum_store::system::{
-    Baskets, Delays, Merged, Paired, Pairs, Repair, Settings, Setup, StoreRun, Trouble, When, Work, Wrong,
+    Baskets, Delays, Merged, Paired, Pairs, Repair, Settings, Setup, StoreFault, StoreFaultKind, StoreRun, When, Work,
 };
 use designs::quorum_store::{
     Answer, Attack, Configuration, Keep, Observation, Percent, Version, after, at_least, at_most, attack, choose,
@@ -16,7 +16,7 @@ fn rule(merge: Merge) -> impl Fn() -> Box<dyn Policy> {
 }
 
 fn pairs(settings: Settings, read: When) -> Setup {
-    let work = Pairs { pairs: 6_000, from: Time::ZERO, every: ms(1), read, read_failed: false };
+    let work = Pairs { pairs: 6_000, from: Time::ZERO, interval: ms(1), read, read_failed: false };
     Setup { settings, work: Work::Pairs(work), ..Setup::default() }
 }
 
@@ -28,9 +28,9 @@ fn run(setup: &Setup, seed: u64) -> Paired {
     StoreRun::new(setup, &rule(Merge::ByHistory), seed).finish().paired()
 }
 
-fn baskets(merge: Merge, troubles: Vec<Trouble>) -> Merged {
+fn baskets(merge: Merge, faults: Vec<StoreFault>) -> Merged {
     let settings = Settings { repair: Repair::AfterReads, ..settings(3, 2, 1) };
-    let setup = Setup { settings, work: Work::Baskets(Baskets::default()), troubles, ..Setup::default() };
+    let setup = Setup { settings, work: Work::Baskets(Baskets::default()), faults, ..Setup::default() };
     StoreRun::new(&setup, &rule(merge), 3).finish().merged()
 }
 
@@ -76,7 +76,7 @@ fn mean_write_latency_matches_the_formula() {
         ack: nothing.clone(),
         read: nothing.clone(),
         reply: nothing,
-        far: Time::ZERO,
+        cross_zone: Time::ZERO,
     };
     for w in 1..=3 {
         let setup = Setup { delays: delays.clone(), ..pairs(settings(3, 1, w), When::After(Time::ZERO)) };
@@ -107,9 +107,9 @@ fn a_write_acknowledged_after_the_timeout_fails() {
 fn writes_succeed_only_while_a_quorum_is_up() {
     for zones in 0..=2_u32 {
         for needed in 1..=3_u32 {
-            let trouble = Trouble { what: Wrong::ZonesLost(zones), from: Time::ZERO, lasting: Time::MAX };
+            let fault = StoreFault { kind: StoreFaultKind::ZonesDown(zones), from: Time::ZERO, lasting: Time::MAX };
             let base = pairs(settings(3, 1, needed), When::After(ms(10)));
-            let p = run(&Setup { troubles: vec![trouble], ..base }, 1);
+            let p = run(&Setup { faults: vec![fault], ..base }, 1);
             let is_available = models::quorum::zones_to_lose(3, needed, 3) >= zones;
             assert_eq!(p.written > 0, is_available, "{zones} {needed}");
         }
@@ -122,9 +122,9 @@ fn a_failed_write_remains_on_the_replicas_it_reached() {
     let Work::Pairs(work) = base.work else {
         unreachable!("made of pairs")
     };
-    let trouble = Trouble { what: Wrong::WritesCut(2), from: Time::ZERO, lasting: Time::MAX };
+    let fault = StoreFault { kind: StoreFaultKind::WritesBlocked(2), from: Time::ZERO, lasting: Time::MAX };
     let work = Work::Pairs(Pairs { read_failed: true, ..work });
-    let p = run(&Setup { troubles: vec![trouble], work, ..base }, 1);
+    let p = run(&Setup { faults: vec![fault], work, ..base }, 1);
     assert_eq!((p.written, p.read_failed), (0, 6_000));
     assert!((p.found_failed() - 2.0 / 3.0).abs() < 0.02, "{}", p.found_failed());
 }
@@ -136,8 +136,8 @@ fn only_hints_repair_writes_missed_during_an_outage() {
             Settings { repair, ..settings(2, 1, 1) },
             When::Between(secs(40), secs(50)),
         );
-        let trouble = Trouble { what: Wrong::ZonesLost(1), from: Time::ZERO, lasting: secs(20) };
-        run(&Setup { troubles: vec![trouble], ..base }, 1).stale()
+        let fault = StoreFault { kind: StoreFaultKind::ZonesDown(1), from: Time::ZERO, lasting: secs(20) };
+        run(&Setup { faults: vec![fault], ..base }, 1).stale()
     };
     assert!(stale(Repair::Never) > 0.4 && stale(Repair::AfterReads) > 0.4);
     assert_eq!(stale(Repair::Hints), 0.0);
@@ -145,23 +145,23 @@ fn only_hints_repair_writes_missed_during_an_outage() {
 
 #[test]
 fn last_write_wins_loses_items_and_merging_by_ancestry_does_not() {
-    let cut = || vec![Trouble { what: Wrong::Split, from: secs(5), lasting: secs(15) }];
-    let (clock, history) = (baskets(Merge::ByClock, cut()), baskets(Merge::ByHistory, cut()));
+    let cut = || vec![StoreFault { kind: StoreFaultKind::FirstZonePartitioned, from: secs(5), lasting: secs(15) }];
+    let (clock, history) = (baskets(Merge::LastWriteWins, cut()), baskets(Merge::ByHistory, cut()));
     assert!(clock.adds > 500 && clock.lost() > 0.1, "{clock:?}");
     assert!(history.lost() < 0.02, "{history:?}");
-    let (all, history) = (baskets(Merge::All, vec![]), baskets(Merge::ByHistory, vec![]));
-    assert!(all.came_back() > 2.0 * history.came_back(), "{all:?} {history:?}");
+    let (all, history) = (baskets(Merge::Union, vec![]), baskets(Merge::ByHistory, vec![]));
+    assert!(all.resurrected() > 2.0 * history.resurrected(), "{all:?} {history:?}");
 }
 
 #[test]
 fn update_counts_are_consistent() {
     let m = baskets(
         Merge::ByHistory,
-        vec![Trouble { what: Wrong::Split, from: secs(5), lasting: secs(15) }],
+        vec![StoreFault { kind: StoreFaultKind::FirstZonePartitioned, from: secs(5), lasting: secs(15) }],
     );
-    assert!(m.answered <= m.changes && m.adds + m.removes <= m.answered);
-    assert!(m.lost <= m.adds && m.came_back <= m.removes && m.behind <= m.copies);
-    assert_eq!(m.copies, 180);
+    assert!(m.succeeded <= m.changes && m.adds + m.removes <= m.succeeded);
+    assert!(m.lost <= m.adds && m.resurrected <= m.removes && m.out_of_date <= m.replicas);
+    assert_eq!(m.replicas, 180);
 }
 
 /// A policy built from a merge function and a repair function.

@@ -13,7 +13,7 @@ use sim::{Time, ms};
 
 #[test]
 fn recording_changes_no_measurement() {
-    let rule = || -> Answer { Box::new(Rule { merge: rules::Merge::ByClock, repair_after: ms(0) }) };
+    let rule = || -> Answer { Box::new(Rule { merge: rules::Merge::LastWriteWins, repair_after: ms(0) }) };
     for scenario in [partition(), clock_skew()] {
         assert_recording_changes_nothing::<Entry, _, _>(scenario, &rule);
     }

@@ -45,7 +45,7 @@ fn keeping_the_bigger_basket_is_described_before_any_statistics() {
 
 #[test]
 fn a_limit_that_is_missed_within_noise_gets_no_tick() {
-    let trial = operate::zone_outage().run(|| Box::new(Rule { merge: Merge::All, repair_after: ms(200) }));
+    let trial = operate::zone_outage().run(|| Box::new(Rule { merge: Merge::Union, repair_after: ms(200) }));
     let report = trial
         .items_resurrected(at_most(percent(5)))
         .replicas_out_of_date(at_most(percent(2)))
@@ -67,6 +67,6 @@ fn a_fault_is_blamed_only_if_it_does_most_of_the_damage() {
             .all(|event| event.mark != Mark::Fault)
     );
 
-    let by_clock = operate::partition().run(|| Box::new(Rule { merge: Merge::ByClock, repair_after: ms(200) }));
+    let by_clock = operate::partition().run(|| Box::new(Rule { merge: Merge::LastWriteWins, repair_after: ms(200) }));
     assert!(blames_the_fault(&by_clock.items_lost(at_most(percent(0.01))).report()));
 }

@@ -171,15 +171,15 @@ mod tail {
 }
 
 mod timeline {
-    use designs::quorum_store::system::TIME_OUT;
-    use designs::quorum_store::timeline::{Attack, COPIES, History, LOST, Mending, USUAL, after, run};
+    use designs::quorum_store::system::TIMEOUT;
+    use designs::quorum_store::timeline::{Attack, DEFAULT_DELAY, History, LOST, REPLICAS, ReadRepair, after, run};
     use sim::{Time, ms};
 
     const HARMLESS: Attack = Attack {
-        write: [after(USUAL); COPIES],
-        first: [after(USUAL); COPIES],
+        write: [after(DEFAULT_DELAY); REPLICAS],
+        first: [after(DEFAULT_DELAY); REPLICAS],
         pause: ms(1),
-        second: [after(USUAL); COPIES],
+        second: [after(DEFAULT_DELAY); REPLICAS],
         clock_behind: Time::ZERO,
     };
 
@@ -189,12 +189,16 @@ mod timeline {
 
     #[test]
     fn every_store_is_linearizable_without_faults_and_none_with_clock_skew() {
-        for repair in [Mending::Not, Mending::Afterwards, Mending::First] {
+        for repair in [ReadRepair::Never, ReadRepair::Background, ReadRepair::Blocking] {
             let history = run(&HARMLESS, repair);
-            assert!(history.holds && returned(&history) == ["new", "new"]);
+            assert!(history.is_linearizable && returned(&history) == ["new", "new"]);
             assert_eq!(history.written, Some(ms(2)));
-            assert_eq!(history.reads.map(|r| r.mended), [[None; COPIES]; 2], "nothing differs");
-            assert!(!run(&Attack { clock_behind: ms(5), ..HARMLESS }, repair).holds);
+            assert_eq!(
+                history.reads.map(|r| r.repaired),
+                [[None; REPLICAS]; 2],
+                "nothing differs"
+            );
+            assert!(!run(&Attack { clock_behind: ms(5), ..HARMLESS }, repair).is_linearizable);
         }
     }
 
@@ -208,9 +212,9 @@ mod timeline {
 
     #[test]
     fn a_slow_write_reads_new_then_old_unless_repair_blocks() {
-        let [background, blocking] = [Mending::Afterwards, Mending::First].map(|repair| run(&SLOW, repair));
-        assert!(returned(&background) == ["new", "old"] && !background.holds);
-        assert!(returned(&blocking) == ["new", "new"] && blocking.holds);
+        let [background, blocking] = [ReadRepair::Background, ReadRepair::Blocking].map(|repair| run(&SLOW, repair));
+        assert!(returned(&background) == ["new", "old"] && !background.is_linearizable);
+        assert!(returned(&blocking) == ["new", "new"] && blocking.is_linearizable);
         // Blocking read repair costs one more round trip.
         let answered = |history: &History| history.reads[0].answer.unwrap().0;
         assert_eq!(answered(&blocking), answered(&background) + ms(2));
@@ -219,27 +223,27 @@ mod timeline {
     #[test]
     fn background_repair_helps_only_later_reads() {
         // The first read returns at 12 ms. Its third reply arrives at 10 + 1 + 50 ms, and the repairs 1 ms later.
-        let history = run(&SLOW, Mending::Afterwards);
-        assert_eq!(history.reads[0].mended, [None, Some(ms(62)), Some(ms(62))]);
+        let history = run(&SLOW, ReadRepair::Background);
+        assert_eq!(history.reads[0].repaired, [None, Some(ms(62)), Some(ms(62))]);
         // The second read reaches the replicas 1 ms after it starts.
-        let holds = |pause, repair| run(&Attack { pause, ..SLOW }, repair).holds;
-        assert!(holds(ms(49), Mending::Afterwards) && !holds(ms(48), Mending::Afterwards));
+        let holds = |pause, repair| run(&Attack { pause, ..SLOW }, repair).is_linearizable;
+        assert!(holds(ms(49), ReadRepair::Background) && !holds(ms(48), ReadRepair::Background));
         assert!(
-            !holds(ms(49), Mending::Not),
+            !holds(ms(49), ReadRepair::Never),
             "without repair, the history is not linearizable"
         );
         // A lost reply prevents the repair.
         let reply_lost = Attack { first: [after(ms(1)), after(ms(1)), LOST], pause: ms(300), ..SLOW };
-        let history = run(&reply_lost, Mending::Afterwards);
-        assert!(!history.holds && history.mended_at().is_none());
+        let history = run(&reply_lost, ReadRepair::Background);
+        assert!(!history.is_linearizable && history.repaired_at().is_none());
     }
 
     #[test]
     fn a_write_acknowledged_after_the_timeout_fails() {
         let arrives = |delay| Attack { write: [after(ms(1)), after(delay), LOST], ..HARMLESS };
-        let history = |delay| run(&arrives(delay), Mending::Not).written;
-        assert_eq!(history(TIME_OUT - USUAL), Some(TIME_OUT));
-        assert_eq!(history(TIME_OUT), None);
+        let history = |delay| run(&arrives(delay), ReadRepair::Never).written;
+        assert_eq!(history(TIMEOUT - DEFAULT_DELAY), Some(TIMEOUT));
+        assert_eq!(history(TIMEOUT), None);
     }
 
     /// Checks every `step`th schedule in a grid of all combinations of four deliveries for nine messages.
@@ -251,8 +255,9 @@ mod timeline {
             let three = |from: u32| [delivery(from), delivery(from + 1), delivery(from + 2)];
             // The pause is longer than the middle delay, so the first read's repairs can arrive in time.
             let attack = Attack { write: three(0), first: three(3), second: three(6), pause: ms(40), ..HARMLESS };
-            assert!(run(&attack, Mending::First).holds, "{attack:?}");
-            let [without_repair, afterwards] = [Mending::Not, Mending::Afterwards].map(|m| run(&attack, m).holds);
+            assert!(run(&attack, ReadRepair::Blocking).is_linearizable, "{attack:?}");
+            let [without_repair, afterwards] =
+                [ReadRepair::Never, ReadRepair::Background].map(|m| run(&attack, m).is_linearizable);
             assert!(
                 without_repair <= afterwards,
                 "repair never breaks linearizability: {attack:?}"

@@ -6,7 +6,7 @@ use designs::quorum_store::internal::{
 };
 use designs::quorum_store::policy::{Keep, Version};
 use designs::quorum_store::rules::Merge;
-use designs::quorum_store::system::{Baskets, HINTS_EVERY, Pairs, Setup, TIME_OUT, When, Work, ZONES};
+use designs::quorum_store::system::{Baskets, HINT_INTERVAL, Pairs, Setup, TIMEOUT, When, Work, ZONES};
 use sim::Time;
 
 #[test]
@@ -57,11 +57,11 @@ fn the_simulation_matches_the_brief() {
     for (key, run) in [
         ("copies", f64::from(Setup::default().settings.copies)),
         ("zones", f64::from(ZONES)),
-        ("writes", 1.0 / Pairs::default().every.as_secs()),
-        ("time_out", TIME_OUT.as_ms()),
+        ("writes", 1.0 / Pairs::default().interval.as_secs()),
+        ("time_out", TIMEOUT.as_ms()),
         ("page", page_delay.as_ms()),
-        ("patience", baskets.patience.as_ms()),
-        ("hints_every", HINTS_EVERY.as_secs()),
+        ("patience", baskets.read_timeout.as_ms()),
+        ("hints_every", HINT_INTERVAL.as_secs()),
         ("cut_lasts", FAULT_DURATION.as_secs()),
     ] {
         let given = given(key);
@@ -71,7 +71,7 @@ fn the_simulation_matches_the_brief() {
 
 #[test]
 fn overlapping_quorums_lose_updates_unless_versions_are_merged() {
-    let last_write_wins = run_healthy(2, Merge::ByClock);
+    let last_write_wins = run_healthy(2, Merge::LastWriteWins);
     assert!(last_write_wins.lost() > 0.002, "{last_write_wins:?}");
     assert_eq!(run_healthy(2, Merge::ByHistory).lost, 0);
 }

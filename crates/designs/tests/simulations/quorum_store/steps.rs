@@ -31,7 +31,7 @@ fn a_verdict_counts_the_repaired_replicas() {
     testing::assert_replay_is_complete(&build_replay(&attack(ms(1))));
     let instead = |attack: &Attack| {
         let [background, _] = run_both(attack);
-        describe_spread(&background, background.reads[1].asked())
+        describe_spread(&background, background.reads[1].requested())
     };
     // The replies arrive after 10 + 1 + 2 ms, and the repairs 1 ms later.
     let late = instead(&attack(ms(20)));

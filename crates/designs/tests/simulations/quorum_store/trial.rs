@@ -6,7 +6,7 @@ use designs::quorum_store::internal::{
 };
 use designs::quorum_store::policy::{Keep, Observation, Policy, Version};
 use designs::quorum_store::rules::{Merge, Rule};
-use designs::quorum_store::system::{Setup, Work, Wrong, ZONES};
+use designs::quorum_store::system::{Setup, StoreFaultKind, Work, ZONES};
 use designs::quorum_store::trial::merging::Probes;
 use sim::{Time, ms, secs};
 
@@ -60,11 +60,11 @@ fn a_violation_names_its_input() {
 #[test]
 fn probes_identify_the_built_in_policies() {
     let probes = |merge, repair_after| Probes::of(&|| Box::new(Rule { merge, repair_after }));
-    let clock = probes(Merge::ByClock, Time::ZERO);
+    let clock = probes(Merge::LastWriteWins, Time::ZERO);
     assert!(
         clock.last_write_wins && clock.repairs_recent_writes && clock.repairs_old_writes && !clock.unions_with_ancestor
     );
-    let all = probes(Merge::All, Time::MAX);
+    let all = probes(Merge::Union, Time::MAX);
     assert!(all.unions_with_ancestor && !all.repairs_old_writes && !all.last_write_wins);
     let history = probes(Merge::ByHistory, ms(200));
     assert!(hypotheticals(&history, true).is_empty() && hypotheticals(&history, false).is_empty());
@@ -81,12 +81,12 @@ fn any_zone_can_fail_and_the_time_left_for_repairs_is_constant() {
         assert!(
             varied
                 .iter()
-                .any(|setup| setup.troubles[0].what == Wrong::ZonePartitioned(zone))
+                .any(|setup| setup.faults[0].kind == StoreFaultKind::ZonePartitioned(zone))
         );
     }
-    assert_ne!(varied[0].troubles[0].from, varied[1].troubles[0].from);
-    for Setup { work, troubles, .. } in varied {
-        let healed = troubles[0].from + troubles[0].lasting;
+    assert_ne!(varied[0].faults[0].from, varied[1].faults[0].from);
+    for Setup { work, faults, .. } in varied {
+        let healed = faults[0].from + faults[0].lasting;
         assert!(matches!(work, Work::Baskets(baskets) if baskets.until == healed + secs(10)));
     }
 }

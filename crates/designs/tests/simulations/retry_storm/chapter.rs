@@ -4,7 +4,7 @@ use super::scaled_down;
 use design_kit::lab::{Lab, SEED, facts_of, read_knobs};
 use designs::retry_storm::lab::LAB;
 use designs::retry_storm::rules::{Breaker, NeverRetry, Opens, RetryUpTo};
-use designs::retry_storm::system::{System, SystemRun, Totals, Trouble};
+use designs::retry_storm::system::{Slowdown, System, SystemRun, Totals};
 use designs::retry_storm::{Answer, Failure, Gate, Next, Observation, Policy, calculate, choose, operate};
 use designs::retry_storm::{Configuration, Settings};
 use judge::{Verdict, at_least, at_most, percent};
@@ -16,12 +16,12 @@ fn run(system: &System, policy: impl Policy + Copy + 'static, seed: u64) -> Tota
 }
 
 fn with_budget(limit: f64) -> RetryUpTo {
-    RetryUpTo { budget: percent(limit), ..RetryUpTo::at_once(3) }
+    RetryUpTo { budget: percent(limit), ..RetryUpTo::without_backoff(3) }
 }
 
 fn stalled(lasting: Time, end: u64) -> System {
     System {
-        trouble: Some(Trouble { from: secs(10), lasting, speed: 0.0 }),
+        slowdown: Some(Slowdown { from: secs(10), lasting, speed: 0.0 }),
         end: secs(end),
         ..System::default()
     }
@@ -42,7 +42,8 @@ fn the_lab_applies_the_budget_to_backoff_only_on_request() {
 
 #[test]
 fn the_shortest_backoff_that_wins_the_lab_goal_fails_the_operate_step() {
-    let answer = || -> Answer { Box::new(RetryUpTo { tries: 4, pause: secs(4), budget: percent(20) }) };
+    let answer =
+        || -> Answer { Box::new(RetryUpTo { max_attempts: 4, initial_backoff: secs(4), budget: percent(20) }) };
     let trial = operate::some_attempts_lost().run(answer).latency_p99(at_most(secs(2)));
     assert!(!trial.verdict().passed);
 }
@@ -65,16 +66,22 @@ fn the_same_seed_gives_the_same_run() {
     let system = stalled(secs(2), 20);
     let (one, two) = (run(&system, with_budget(10.0), 3), run(&system, with_budget(10.0), 3));
     assert_eq!(one.slices, two.slices);
-    assert_eq!(one.users.mean(), two.users.mean());
+    assert_eq!(one.latencies.mean(), two.latencies.mean());
     assert_ne!(one.slices, run(&system, with_budget(10.0), 4).slices);
 }
 
 #[test]
 fn policies_get_identical_workloads() {
     let system = System { failing: 0.2, end: secs(20), ..System::default() };
-    let (none, some) = (run(&system, NeverRetry, 3), run(&system, RetryUpTo::at_once(2), 3));
+    let (none, some) = (
+        run(&system, NeverRetry, 3),
+        run(&system, RetryUpTo::without_backoff(2), 3),
+    );
     for (a, b) in none.slices.iter().zip(&some.slices) {
-        assert_eq!((a.requests, a.good, a.first_tries), (b.requests, b.good, b.first_tries));
+        assert_eq!(
+            (a.requests, a.to_healthy_shards, a.first_attempts),
+            (b.requests, b.to_healthy_shards, b.first_attempts)
+        );
         // A request whose first attempt succeeds does so under both policies.
         assert!(a.succeeded <= b.succeeded);
     }
@@ -86,13 +93,13 @@ fn nothing_is_counted_twice() {
         System { end: secs(20), ..System::default() },
         System { lost: 0.05, failing: 0.1, dead_shard: true, end: secs(20), ..System::default() },
         System { queue: 20, ..stalled(secs(3), 20) },
-        System { own_queues: true, newest_first: true, withdraw: true, calls: 2, ..stalled(secs(3), 20) },
+        System { own_queues: true, is_lifo: true, cancels_queued: true, calls: 2, ..stalled(secs(3), 20) },
     ] {
-        let all = run(&system, RetryUpTo::at_once(3), 5).span(Time::ZERO, system.end);
+        let all = run(&system, RetryUpTo::without_backoff(3), 5).span(Time::ZERO, system.end);
         assert!(all.succeeded <= all.requests, "{system:?}");
-        assert_eq!(all.first_tries + all.held_back, all.requests, "{system:?}");
-        assert!(all.useful <= all.served, "{system:?}");
-        assert!(all.served + all.queue_full <= all.tries(), "{system:?}");
+        assert_eq!(all.first_attempts + all.rejected_locally, all.requests, "{system:?}");
+        assert!(all.goodput <= all.completed, "{system:?}");
+        assert!(all.completed + all.queue_full <= all.attempts(), "{system:?}");
         let most = (system.calls * 3 - 1) as u64 * all.requests;
         assert!(all.retries <= most, "{system:?}");
     }
@@ -103,21 +110,21 @@ fn steady_state_succeeds_at_80_percent_utilisation() {
     let system = System { end: secs(60), ..System::default() };
     let t = run(&system, NeverRetry, 1);
     let all = t.span(secs(5), secs(60));
-    assert!(t.success(secs(5), secs(60)) > 0.999);
-    assert!((all.served as f64 / 55.0 / 400.0 - 1.0).abs() < 0.02, "{all:?}");
+    assert!(t.success_rate(secs(5), secs(60)) > 0.999);
+    assert!((all.completed as f64 / 55.0 / 400.0 - 1.0).abs() < 0.02, "{all:?}");
     // With 50 workers on one queue there is almost no queueing, so p99 is that of the service time: −ln 0.01 × 100 ms.
-    let p99 = t.users.quantile(0.99).as_ms();
+    let p99 = t.latencies.quantile(0.99).as_ms();
     assert!((440.0..490.0).contains(&p99), "{p99}");
 }
 
 #[test]
 fn without_retries_the_headroom_drains_the_backlog() {
     let t = run(&stalled(secs(10), 90), NeverRetry, 1);
-    let recovery = t.well_after(secs(20), secs(90)).expect("it recovers").as_secs();
+    let recovery = t.recovery_time(secs(20), secs(90)).expect("it recovers").as_secs();
     // 4,000 attempts are queued and the headroom is 100/s. Requests succeed again once under 1 s of work is queued.
     assert!((30.0..42.0).contains(&recovery), "{recovery}");
     let first = t.span(secs(20), secs(21));
-    let wait = first.waits_us as f64 / first.begun as f64 / 1e6;
+    let wait = first.waits_us as f64 / first.started as f64 / 1e6;
     assert!((wait - 8.0).abs() < 0.5, "{wait}");
 }
 
@@ -126,8 +133,8 @@ fn retries_keep_it_down_when_they_need_more_than_the_capacity() {
     let end = 70;
     let recovers = |rate, tries| {
         let system = System { rate, ..stalled(secs(3), end) };
-        let t = run(&system, RetryUpTo::at_once(tries), 1);
-        t.success(secs(end - 10), secs(end)) > 0.99
+        let t = run(&system, RetryUpTo::without_backoff(tries), 1);
+        t.success_rate(secs(end - 10), secs(end)) > 0.99
     };
     assert!(recovers(400.0, 1));
     assert!(!recovers(400.0, 2));
@@ -144,11 +151,11 @@ fn retries_keep_it_down_when_they_need_more_than_the_capacity() {
 #[test]
 fn backoff_delays_load_without_reducing_it() {
     let system = stalled(secs(10), 60);
-    let backoff = RetryUpTo { pause: ms(200), ..RetryUpTo::at_once(4) };
-    let sent = |t: &Totals| t.span(secs(40), secs(60)).tries() as f64;
-    let (at_once, later) = (run(&system, RetryUpTo::at_once(4), 1), run(&system, backoff, 1));
+    let backoff = RetryUpTo { initial_backoff: ms(200), ..RetryUpTo::without_backoff(4) };
+    let sent = |t: &Totals| t.span(secs(40), secs(60)).attempts() as f64;
+    let (at_once, later) = (run(&system, RetryUpTo::without_backoff(4), 1), run(&system, backoff, 1));
     assert!((sent(&later) / sent(&at_once) - 1.0).abs() < 0.02);
-    assert_eq!(later.span(secs(40), secs(60)).useful, 0);
+    assert_eq!(later.span(secs(40), secs(60)).goodput, 0);
 }
 
 #[test]
@@ -157,16 +164,19 @@ fn the_retry_budget_applies_in_every_window() {
     for from in 10..50 {
         let s = t.span(secs(from), secs(from + 10));
         // Allow for each process's extra retry, and for the edges of the window.
-        assert!(s.retries as f64 <= 0.1 * s.first_tries as f64 + 30.0, "{from}: {s:?}");
+        assert!(
+            s.retries as f64 <= 0.1 * s.first_attempts as f64 + 30.0,
+            "{from}: {s:?}"
+        );
     }
-    assert!(t.well_after(secs(20), secs(60)).is_none());
+    assert!(t.recovery_time(secs(20), secs(60)).is_none());
 }
 
 #[test]
 fn a_bounded_queue_recovers_without_a_retry_budget() {
     let system = System { queue: 250, ..stalled(secs(10), 40) };
-    let t = run(&system, RetryUpTo::at_once(4), 1);
-    assert!(t.well_after(secs(20), secs(40)).is_some_and(|w| w <= secs(3)));
+    let t = run(&system, RetryUpTo::without_backoff(4), 1);
+    assert!(t.recovery_time(secs(20), secs(40)).is_some_and(|w| w <= secs(3)));
     assert!(t.span(secs(10), secs(20)).queue_full > 0);
 }
 
@@ -174,8 +184,8 @@ fn a_bounded_queue_recovers_without_a_retry_budget() {
 fn a_count_based_breaker_rejects_healthy_requests() {
     let system = System { dead_shard: true, end: secs(60), ..System::default() };
     let rejected = |opens| {
-        let s = run(&system, Breaker { tries: 3, opens }, 1).span(secs(20), secs(60));
-        s.good_held_back as f64 / s.good as f64
+        let s = run(&system, Breaker { max_attempts: 3, opens }, 1).span(secs(20), secs(60));
+        s.healthy_rejected_locally as f64 / s.to_healthy_shards as f64
     };
     assert!(rejected(Opens::AtFailures(20)) > 0.5);
     assert!(rejected(Opens::AtShare(percent(50))) < 0.01);
@@ -183,10 +193,10 @@ fn a_count_based_breaker_rejects_healthy_requests() {
 
 #[test]
 fn responses_after_the_user_deadline_are_failures() {
-    let system = System { patience: ms(300), end: secs(20), ..System::default() };
+    let system = System { user_deadline: ms(300), end: secs(20), ..System::default() };
     let t = run(&system, NeverRetry, 1);
-    assert!(t.users.quantile(1.0) <= ms(300).scale(1.002));
-    let missed = 1.0 - t.success(secs(5), secs(20));
+    assert!(t.latencies.quantile(1.0) <= ms(300).scale(1.002));
+    let missed = 1.0 - t.success_rate(secs(5), secs(20));
     // e^−3 = 5% of service times exceed 300 ms.
     assert!((missed - 0.05).abs() < 0.015, "{missed}");
 }
@@ -248,18 +258,21 @@ fn the_defaults_match_the_brief() {
     let s = System::default();
     assert_eq!(f64::from(s.processes), given("processes"));
     assert_eq!(s.rate, given("rate"));
-    assert_eq!(s.slots as f64, given("slots"));
-    assert_eq!(s.work.as_ms(), given("work"));
+    assert_eq!(s.workers as f64, given("slots"));
+    assert_eq!(s.service_time.as_ms(), given("work"));
     assert_eq!(s.capacity(), given("capacity"));
     assert_eq!(100.0 * s.rate / s.capacity(), given("load"));
-    assert_eq!(s.time_out.as_ms(), given("time_out"));
-    assert_eq!(s.patience.as_secs(), given("patience"));
+    assert_eq!(s.timeout.as_ms(), given("time_out"));
+    assert_eq!(s.user_deadline.as_secs(), given("patience"));
     assert_eq!(f64::from(s.shards), given("shards"));
     assert_eq!(s.network.as_ms(), given("network"));
-    assert_eq!(100.0 * designs::retry_storm::system::WELL, given("well"));
+    assert_eq!(
+        100.0 * designs::retry_storm::system::HEALTHY_SUCCESS_RATE,
+        given("well")
+    );
     let knobs = designs::retry_storm::DESIGN.lab.knobs();
     let stall = knobs.iter().find(|k| k.name == "stall_lasts").unwrap();
-    assert_eq!(stall.default, Trouble::STALL.lasting.as_secs());
+    assert_eq!(stall.default, Slowdown::STALL.lasting.as_secs());
 }
 
 /// A policy made of two functions.
@@ -437,6 +450,6 @@ fn adding_attempts_across_layers_is_diagnosed() {
 #[test]
 fn a_queue_just_under_the_timeout_does_not_always_recover() {
     let system = System { queue: 490, ..stalled(secs(10), 120) };
-    let stays_down = |seed| run(&system, RetryUpTo::at_once(4), seed).success(secs(110), secs(120)) < 0.5;
+    let stays_down = |seed| run(&system, RetryUpTo::without_backoff(4), seed).success_rate(secs(110), secs(120)) < 0.5;
     assert!((1..=20).any(stays_down));
 }

@@ -9,7 +9,7 @@ use designs::retry_storm::{Gate, Next, Observation, Policy, at_least, at_most, o
 fn a_slow_recovery_shows_the_queue_and_a_retry_that_added_to_it() {
     let (_, example) = failure(|| {
         scaled_down(operate::dependency_stalls())
-            .run(|| Box::new(RetryUpTo { budget: percent(20), ..RetryUpTo::at_once(4) }))
+            .run(|| Box::new(RetryUpTo { budget: percent(20), ..RetryUpTo::without_backoff(4) }))
             .recovery_time(at_most(secs(140)))
             .assert_passes();
     });
@@ -76,7 +76,7 @@ fn a_storm_after_an_error_burst_is_not_blamed_on_a_lack_of_retries() {
 
 #[test]
 fn runs_that_never_recover_are_counted() {
-    let trial = scaled_down(operate::dependency_stalls()).run(|| Box::new(RetryUpTo::at_once(4)));
+    let trial = scaled_down(operate::dependency_stalls()).run(|| Box::new(RetryUpTo::without_backoff(4)));
     let report = trial.recovery_time(at_most(secs(140))).report();
     let count = format!("all {} runs ended without recovery", report.runs);
     assert!(report.observed.contains(&count), "{report}");
@@ -86,7 +86,7 @@ fn runs_that_never_recover_are_counted() {
 fn a_made_up_burst_quotes_the_retries_that_multiplied_the_load() {
     let (report, example) = failure(|| {
         operate::late_and_long_faults()
-            .run(|| Box::new(RetryUpTo::at_once(4)))
+            .run(|| Box::new(RetryUpTo::without_backoff(4)))
             .assert_passes();
     });
     assert_opens_with(&report, "sent 2,");

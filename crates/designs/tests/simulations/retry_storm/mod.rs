@@ -14,7 +14,7 @@ fn scaled_down(mut scenario: Scenario) -> Scenario {
     let system = &mut scenario.spec.system.system;
     system.processes /= 5;
     system.rate /= 5.0;
-    system.slots /= 5;
+    system.workers /= 5;
     scenario
 }
 
@@ -100,21 +100,21 @@ mod operate {
             quiet_processes(),
             one_shard_dead(),
         ];
-        let answer = || Candidate { policy: Box::new(RetryUpTo::at_once(4)), chosen: None };
+        let answer = || Candidate { policy: Box::new(RetryUpTo::without_backoff(4)), chosen: None };
         for (scenario, replay) in assert_scenarios_replay(scenarios.map(scaled_down), &LAB, &answer) {
             let system = &scenario.system.system;
             let mentions_fault = replay.facts.rows.iter().any(|row| row[0].contains("after the fault"));
-            assert_eq!(mentions_fault, system.trouble.is_some(), "{}", scenario.key);
+            assert_eq!(mentions_fault, system.slowdown.is_some(), "{}", scenario.key);
             let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
-            let (from, to) = system.judged;
+            let (from, to) = system.measured_period;
             let row = replay.table.rows.iter().find(|row| row[0] == "success rate").unwrap();
-            assert_eq!(row[1], figures::number(totals.success(from, to) * 100.0, 1, "%"));
+            assert_eq!(row[1], figures::number(totals.success_rate(from, to) * 100.0, 1, "%"));
         }
     }
 
     #[test]
     fn recording_changes_no_measurement() {
-        let answer = || Candidate { policy: Box::new(RetryUpTo::at_once(4)), chosen: None };
+        let answer = || Candidate { policy: Box::new(RetryUpTo::without_backoff(4)), chosen: None };
         for scenario in [some_attempts_lost(), stall_off_peak()] {
             assert_recording_changes_nothing::<Entry, _, _>(scenario, &answer);
         }

@@ -23,16 +23,20 @@ fn a_recording_has_the_attempts_that_an_unrecorded_run_counts() {
     for limit in [15, 60] {
         let settings = format!("{SMALL} queue={limit}");
         let attempts = recorded(&settings, 40.0).unwrap().attempts;
-        let run = SystemRun::new(&lab_system(&settings), &mut || Box::new(RetryUpTo::at_once(4)), SEED);
+        let run = SystemRun::new(
+            &lab_system(&settings),
+            &mut || Box::new(RetryUpTo::without_backoff(4)),
+            SEED,
+        );
         let measured = run.finish().totals().span(Time::ZERO, secs(40));
         let count = |test: fn(&Attempt) -> bool| attempts.iter().filter(|attempt| test(attempt)).count() as u64;
-        assert_eq!(count(|a| a.backoff.is_none()), measured.first_tries);
+        assert_eq!(count(|a| a.backoff.is_none()), measured.first_attempts);
         assert_eq!(count(|a| a.backoff.is_some()), measured.retries);
         assert_eq!(count(|a| a.is_rejected), measured.queue_full);
-        assert_eq!(count(|a| a.finished.is_some()), measured.served);
+        assert_eq!(count(|a| a.finished.is_some()), measured.completed);
         assert_eq!(
             count(|a| a.finished.is_some() && a.timed_out.is_none()),
-            measured.useful
+            measured.goodput
         );
     }
 }

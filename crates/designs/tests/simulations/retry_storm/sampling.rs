@@ -18,7 +18,14 @@ fn rates_and_the_queue_agree_with_the_model() {
         "run_lasts=30 newest_first=yes",
     ] {
         let samples = sampled(&LAB, sample, settings, 25.0).unwrap();
-        let run = || SystemRun::new(&lab_system(settings), &mut || Box::new(RetryUpTo::at_once(4)), SEED).finish();
+        let run = || {
+            SystemRun::new(
+                &lab_system(settings),
+                &mut || Box::new(RetryUpTo::without_backoff(4)),
+                SEED,
+            )
+            .finish()
+        };
         let (run, queued) = journal::fold(run, |queued: &mut f64, at, entry: &Entry| match entry {
             Entry::Queued if at.as_secs() < 25.0 => *queued += 1.0,
             Entry::Dequeued if at.as_secs() < 25.0 => *queued -= 1.0,
@@ -27,7 +34,7 @@ fn rates_and_the_queue_agree_with_the_model() {
         for (second, slice) in (1..=25).zip(run.totals().slices) {
             let [first, retries, late, in_time] =
                 values_at(&samples, second.into(), ["first", "retries", "late", "in_time"]);
-            let measured = [slice.first_tries, slice.retries, slice.served].map(|count| count as f64);
+            let measured = [slice.first_attempts, slice.retries, slice.completed].map(|count| count as f64);
             assert_eq!(
                 [first, retries, late + in_time],
                 measured,
@@ -35,7 +42,7 @@ fn rates_and_the_queue_agree_with_the_model() {
             );
             // The lab counts goodput when a response arrives, and the samples when it leaves.
             assert!(
-                (in_time - slice.useful as f64).abs() <= 2.0,
+                (in_time - slice.goodput as f64).abs() <= 2.0,
                 "{settings}, second {second}"
             );
         }

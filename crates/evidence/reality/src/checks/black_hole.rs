@@ -5,7 +5,7 @@ use crate::check::{Check, Expectation, Metric, Samples, Settings, expects, inter
 use crate::machine::{Host, Server, Unfit, at_least, free_port};
 use anyhow::{Context, Result};
 use designs::front_door::policy::{Choice, Policy, View};
-use designs::front_door::rules::{FewestOfSome, InTurn};
+use designs::front_door::rules::{PowerOfChoices, RoundRobin};
 use designs::front_door::system::{Fault, System, SystemRun};
 use models::balancing::least_connections_share;
 use sim::{Stream, Time};
@@ -137,15 +137,15 @@ impl LongestUnchanged {
 impl Policy for LongestUnchanged {
     fn choose(&mut self, view: &View, random: &mut Stream) -> Choice {
         self.choices += 1;
-        for (i, open) in view.open.iter().enumerate() {
+        for (i, open) in view.in_flight.iter().enumerate() {
             if self.seen[i] != *open {
                 (self.seen[i], self.changed[i], self.list[i]) = (*open, 2 * self.choices, self.draw(random));
             }
         }
         let first = self.draw(random);
         let from_first = |i: usize| (self.list[i] + self.lists - first) % self.lists;
-        let least = (0..view.open.len())
-            .min_by_key(|i| (view.open[*i], from_first(*i), self.changed[*i]))
+        let least = (0..view.in_flight.len())
+            .min_by_key(|i| (view.in_flight[*i], from_first(*i), self.changed[*i]))
             .unwrap_or(0);
         self.seen[least] += 1;
         self.changed[least] = 2 * self.choices + 1;
@@ -173,9 +173,9 @@ impl Policy for LowerRate {
         }
         let load = |server: usize| {
             let rate = self.last_second.iter().filter(|(_, s)| *s == server).count();
-            (view.open[server], rate)
+            (view.in_flight[server], rate)
         };
-        let [a, b] = [0; 2].map(|_| random.below(0, view.open.len() as u64) as usize);
+        let [a, b] = [0; 2].map(|_| random.below(0, view.in_flight.len() as u64) as usize);
         let better = if load(a) < load(b) { a } else { b };
         self.last_second.push_back((view.now, better));
         Choice::Server(better)
@@ -190,11 +190,11 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
     let capacity = (BACKENDS * slots) as f64 / work.as_secs();
     let system = System {
         servers: BACKENDS as u32,
-        slots,
-        work,
+        workers: slots,
+        service_time: work,
         load: get(setting, "requests_per_s") / capacity,
         network: Time::ZERO,
-        time_out: Time::MAX,
+        timeout: Time::MAX,
         refresh: Time::MAX,
         faults: vec![Fault { from: Time::ZERO, takes: Time::from_ms_f64(get(setting, "broken_ms")), ..Fault::FAST }],
         end: lasting,
@@ -214,7 +214,7 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
     let two_choices = || -> Box<dyn Policy> {
         match by_rate {
             true => Box::new(LowerRate::default()),
-            false => Box::new(FewestOfSome { drawn: 2 }),
+            false => Box::new(PowerOfChoices { choices: 2 }),
         }
     };
     let formula = 100.0 * least_connections_share(BACKENDS as u32, get(setting, "work_ms"), get(setting, "broken_ms"));
@@ -223,7 +223,7 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
         expects(
             "in_turn",
             "lab: the design's simulation",
-            widen(of(&|| Box::new(InTurn::default())), 0.3),
+            widen(of(&|| Box::new(RoundRobin::default())), 0.3),
         ),
         expects(
             "fewest_open",
@@ -410,7 +410,7 @@ mod tests {
     #[test]
     fn tie_goes_to_the_lower_rate_unless_one_backend_is_sampled_twice() {
         let now = sim::secs(5);
-        let view = View { now, open: &[0, 0], counts: &[], check: &|_| true };
+        let view = View { now, in_flight: &[0, 0], counts: &[], check: &|_| true };
         let mut random = Stream::new(1, 0);
         let mut busier = 0;
         for _ in 0..1_000 {

@@ -125,13 +125,13 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
     let cell = |blocks: bool| Cell {
         leaves: PARTS,
         // Single-threaded like Redis, or effectively unlimited.
-        slots: if blocks { 1 } else { 1_000 },
+        workers: if blocks { 1 } else { 1_000 },
         queue: usize::MAX,
         rate: get(setting, "queries_per_s"),
-        work: work(usual),
+        processing_time: work(usual),
         network: us(0),
         deadline: secs(60),
-        withdraw: false,
+        cancels_queued: false,
         phases: vec![end],
         ..Cell::default()
     };
@@ -143,7 +143,7 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
                 false => Box::new(NeverHedge),
             };
             let totals = CellRun::new(&cell, policy, seed).finish().totals();
-            [totals[0].users.quantile(0.99).as_ms(), 100.0 * totals[0].extra()]
+            [totals[0].latencies.quantile(0.99).as_ms(), 100.0 * totals[0].extra()]
         })
     };
     // The formula assumes that all requests, including hedges, are independent.

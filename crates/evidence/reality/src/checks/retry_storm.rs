@@ -6,7 +6,7 @@ use crate::machine::{Host, Unfit};
 use anyhow::{Context, Result, anyhow, bail};
 use designs::retry_storm::policy::Policy;
 use designs::retry_storm::rules::RetryUpTo;
-use designs::retry_storm::system::{System, SystemRun, Trouble};
+use designs::retry_storm::system::{Slowdown, System, SystemRun};
 use judge::percent;
 use rustix::net::{AddressFamily, SocketType, bind, listen, socket};
 use sim::{Stream, Time};
@@ -97,12 +97,12 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
         let system = System {
             processes: 1,
             rate: get(setting, "requests_per_s"),
-            time_out: time("time_out_ms"),
+            timeout: time("time_out_ms"),
             shards: 1,
-            slots: WORKERS,
-            work: time("work_ms"),
+            workers: WORKERS,
+            service_time: time("work_ms"),
             queue,
-            trouble: Some(Trouble { from: time("outage_from_s"), lasting: time("outage_s"), speed: 0.0 }),
+            slowdown: Some(Slowdown { from: time("outage_from_s"), lasting: time("outage_s"), speed: 0.0 }),
             end,
             ..System::default()
         };
@@ -110,13 +110,19 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
             let runs: Vec<_> = (0..trials)
                 .map(|trial| {
                     let mut policy = || -> Box<dyn Policy> {
-                        Box::new(RetryUpTo { budget: percent(100.0 * budget), ..RetryUpTo::at_once(MAX_ATTEMPTS) })
+                        Box::new(RetryUpTo {
+                            budget: percent(100.0 * budget),
+                            ..RetryUpTo::without_backoff(MAX_ATTEMPTS)
+                        })
                     };
                     let totals = SystemRun::new(&system, &mut policy, 1_000 * seed + trial)
                         .finish()
                         .totals();
                     let from = end - sim::secs(LAST);
-                    (100.0 * totals.success(from, end), totals.tries_per_request(from, end))
+                    (
+                        100.0 * totals.success_rate(from, end),
+                        totals.attempts_per_request(from, end),
+                    )
                 })
                 .collect();
             let mean = |of: fn(&(f64, f64)) -> f64| runs.iter().map(of).sum::<f64>() / trials as f64;

@@ -4,7 +4,7 @@ use super::{Run, Symptom};
 use crate::policy::{Action, Observation};
 use crate::system::MAX_POLICY_CALLS;
 use crate::system::journal::{Entry, Response, Step};
-use crate::trial::judged;
+use crate::trial::measured;
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::fraction;
 use figures::number;
@@ -89,7 +89,7 @@ fn add_background(story: &mut Story, run: &Run<'_>, arrived: Time) {
             format!("leaf machine {machine} is {factor}× slower than usual"),
         ));
     }
-    if run.cell.machine_off {
+    if run.cell.machine_down {
         story.push(Event::fault(Time::ZERO, format!("leaf machine {machine} is down")));
     }
     if let Some(slowdown) = run.slowdown() {
@@ -102,7 +102,7 @@ fn add_background(story: &mut Story, run: &Run<'_>, arrived: Time) {
             story.push(Event::new(end, "the leaves return to their usual speed"));
         }
     }
-    let totals = judged(run.failed.evidence);
+    let totals = measured(run.failed.evidence);
     match run.log.last_hedge {
         Some(last) if last + secs(1) < arrived => {
             story.push(Event::new(last, "the root sends its last hedged request of the run"));
@@ -114,7 +114,7 @@ fn add_background(story: &mut Story, run: &Run<'_>, arrived: Time) {
             let text = format!(
                 "from here on, the root hedges {} of requests, at a median wait of {}",
                 number(100.0 * totals.extra(), 2, "%"),
-                duration(totals.hedge_waits.quantile(0.5))
+                duration(totals.hedge_delays.quantile(0.5))
             );
             story.push(Event::new(run.period.0, text));
         }
@@ -129,7 +129,7 @@ fn outcome(run: &Run<'_>, query: &Response, missing: usize) -> String {
         Symptom::ExtraRequests => format!(
             "the query ends with {} of its {leaves} requests hedged; the measured period has {} extra requests",
             query.hedges,
-            fraction(judged(run.failed.evidence).extra())
+            fraction(measured(run.failed.evidence).extra())
         ),
         _ if missing == 0 => format!("that was the query's last outstanding request, so the query takes {latency}"),
         _ => format!("after {latency}, the root responds without {missing} of the {leaves} shards, including this one"),

@@ -47,7 +47,7 @@ pub(super) fn of(run: &Run) -> Option<(Story, Cause)> {
 }
 
 fn measured(run: &Run) -> Range<usize> {
-    run.system.judged.0.as_secs() as usize..run.seconds.len()
+    run.system.measured_period.0.as_secs() as usize..run.seconds.len()
 }
 
 /// The most common harm that other weights could have avoided.
@@ -204,8 +204,8 @@ fn add_faults(story: &mut Story, run: &Run, second: usize) {
         return story.push(Event::new(to, "the last of them recovers, so every server is healthy"));
     }
     let effect = match fault.fails {
-        0.0 => format!("take {}× as long", fault.slower),
-        _ if fault.silent => "hang".into(),
+        0.0 => format!("take {}× as long", fault.slowdown),
+        _ if fault.hangs => "hang".into(),
         _ => format!(
             "fail {} of requests, in {}",
             number(100.0 * fault.fails, 0, "%"),

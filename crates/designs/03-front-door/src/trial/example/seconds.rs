@@ -66,7 +66,7 @@ pub(super) fn read(failed: &FailedRun<'_, Measured>) -> Option<Vec<Second>> {
         Entry::Completed { began, server, outcome } => {
             let counts = place(&mut slice_at(seconds, secs(1), began).servers, server);
             match outcome {
-                Outcome::Answered => {
+                Outcome::Succeeded => {
                     counts.successes += 1;
                     counts.slow += u64::from(at - began > latency_limit);
                 }

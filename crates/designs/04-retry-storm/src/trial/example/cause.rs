@@ -23,7 +23,7 @@ impl Cause {
         match run.symptom {
             Symptom::Amplification | Symptom::Retries | Symptom::Rejections => Cause::Decisions,
             _ if run.is_backlogged(request.queued) => Cause::Queue,
-            _ if is_late && request.backoff() >= run.system.time_out => Cause::Backoff,
+            _ if is_late && request.backoff() >= run.system.timeout => Cause::Backoff,
             _ => Cause::Decisions,
         }
     }
@@ -34,7 +34,7 @@ impl Cause {
                 let work = |(_, to)| run.work(requests.queued_before(to)).as_secs();
                 TimeSeries::new(about, "work queued at the dependency", "s")
                     .line("", points(run, SLICE, work))
-                    .limit("timeout", run.system.time_out.as_secs())
+                    .limit("timeout", run.system.timeout.as_secs())
             }
             Cause::Backoff => {
                 // A period without retries gives NaN, which the chart leaves out.

@@ -23,8 +23,8 @@ pub(super) fn draw(run: &Run<'_>, requests: &Requests, about: About) -> TimeSeri
                 })
             };
             TimeSeries::new(about, "attempts", "per s")
-                .line("all attempts", rate(|counts| counts.tries()))
-                .line("responses in time", rate(|counts| counts.useful))
+                .line("all attempts", rate(|counts| counts.attempts()))
+                .line("responses in time", rate(|counts| counts.goodput))
                 .line("new requests", rate(|counts| counts.requests))
                 .limit("capacity", run.system.capacity())
                 .deadline(
@@ -33,7 +33,7 @@ pub(super) fn draw(run: &Run<'_>, requests: &Requests, about: About) -> TimeSeri
                 )
         }
         Symptom::Amplification => {
-            let amplification = |period| ratio(run.counts(period).tries(), run.counts(period).requests);
+            let amplification = |period| ratio(run.counts(period).attempts(), run.counts(period).requests);
             TimeSeries::new(about, "attempts per incoming request", "")
                 .line("", points(run, SLICE * WINDOW as u64, amplification))
                 .limit("limit", limit)
@@ -47,7 +47,7 @@ pub(super) fn draw(run: &Run<'_>, requests: &Requests, about: About) -> TimeSeri
             percent(about, "requests that failed", &failed).limit("limit", 100.0 - limit)
         }
         Symptom::Rejections => {
-            let rejected = |counts: Slice| ratio(counts.good_held_back, counts.good);
+            let rejected = |counts: Slice| ratio(counts.healthy_rejected_locally, counts.to_healthy_shards);
             percent(about, "requests for healthy shards rejected", &rejected).limit("limit", limit)
         }
         Symptom::Latency(longest) => {
@@ -74,9 +74,9 @@ pub(super) fn points(run: &Run<'_>, shortest: Time, measure: impl Fn((Time, Time
     let start = if run.fault().is_some() {
         run.delay
     } else {
-        run.system.judged.0
+        run.system.measured_period.0
     };
-    let count = (run.system.judged.1.min(run.system.end) - start).as_ns() / length.as_ns();
+    let count = (run.system.measured_period.1.min(run.system.end) - start).as_ns() / length.as_ns();
     let point = |index| {
         let from = start + length * index;
         ((from + length / 2).as_secs(), measure((from, from + length)))

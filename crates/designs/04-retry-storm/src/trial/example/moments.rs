@@ -15,7 +15,7 @@ pub(super) fn of(run: &Run<'_>, requests: &Requests, request: &Request, cause: C
     let mut story = Story::default().in_seconds(1);
     let mut end = request.steps.last().map_or(request.arrived, |(at, _)| *at);
     if request.is_open() {
-        end = end.max(request.arrived + run.system.patience);
+        end = end.max(request.arrived + run.system.user_deadline);
     }
     for fault in faults(run) {
         story.push(fault);
@@ -71,11 +71,11 @@ fn faults(run: &Run<'_>) -> impl Iterator<Item = Event> {
     let percent = |share: f64| number(100.0 * share, 0, "%");
     let loss = format!("the network starts to lose {} of attempts", percent(system.lost));
     let loss = (system.lost > 0.0).then(|| Event::fault(Time::ZERO, loss));
-    let text = match system.trouble {
-        Some(trouble) if trouble.speed == 0.0 => Some("the dependency stalls".into()),
-        Some(trouble) => Some(format!(
+    let text = match system.slowdown {
+        Some(slowdown) if slowdown.speed == 0.0 => Some("the dependency stalls".into()),
+        Some(slowdown) => Some(format!(
             "the dependency slows to {} of its capacity",
-            percent(trouble.speed)
+            percent(slowdown.speed)
         )),
         None if system.dead_shard => Some(format!(
             "shard {} goes down, and fails every attempt",
@@ -128,7 +128,7 @@ fn arrival(run: &Run<'_>, request: &Request, cause: Cause) -> Event {
     // A retry budget is spent in bursts, as the policy's 10 s counters expire.
     let window = secs(10);
     let second = secs(request.arrived.as_secs() as u64);
-    let load = run.counts((second - window, second)).tries() as f64 / window.as_secs();
+    let load = run.counts((second - window, second)).attempts() as f64 / window.as_secs();
     event.then(&format!(
         "{backlog}; {} arrive each second, and the dependency can serve {}",
         number(load, 0, ""),
@@ -137,11 +137,11 @@ fn arrival(run: &Run<'_>, request: &Request, cause: Cause) -> Event {
 }
 
 fn capacity_at(run: &Run<'_>, time: Time) -> f64 {
-    let trouble = run
+    let slowdown = run
         .system
-        .trouble
-        .filter(|trouble| (trouble.from..trouble.end()).contains(&time));
-    run.system.capacity() * trouble.map_or(1.0, |trouble| trouble.speed)
+        .slowdown
+        .filter(|slowdown| (slowdown.from..slowdown.end()).contains(&time));
+    run.system.capacity() * slowdown.map_or(1.0, |slowdown| slowdown.speed)
 }
 
 /// Describes the dependency's queue, if it is long enough to matter.
@@ -151,7 +151,7 @@ fn backlog(run: &Run<'_>, queued: usize) -> Option<String> {
             "{} attempts are queued ({} of work, and the timeout is {})",
             grouped(queued as u64),
             duration(run.work(queued)),
-            duration(run.system.time_out)
+            duration(run.system.timeout)
         )
     })
 }
@@ -164,7 +164,9 @@ fn outcome(run: &Run<'_>, request: &Request) -> String {
         count => format!("after {count} attempts"),
     };
     let ending = match request.latency() {
-        Some(latency) if latency > run.system.patience => format!("gets a response {attempts}, but the user has left"),
+        Some(latency) if latency > run.system.user_deadline => {
+            format!("gets a response {attempts}, but the user has left")
+        }
         Some(latency) => format!("succeeds {attempts}, in {}", duration(latency)),
         None if request.is_open() => format!("has no response {attempts}, and the user has left"),
         None => format!("fails {attempts}"),
@@ -178,7 +180,7 @@ fn outcome(run: &Run<'_>, request: &Request) -> String {
         }
         (Symptom::Amplification, _) => {
             let counts = run.counts(run.period());
-            let amplification = number(ratio(counts.tries(), counts.requests), 1, "×");
+            let amplification = number(ratio(counts.attempts(), counts.requests), 1, "×");
             format!("; in the worst 5 s, attempts outnumber new requests {amplification}")
         }
         (Symptom::Rejections, _) => ", although its shard is healthy".into(),

@@ -109,12 +109,12 @@ pub(super) struct Requests {
 /// Scores each request of the period as it ends, so that memory grows only with the number in flight.
 pub(super) fn follow(run: &Run<'_>) -> Option<Requests> {
     let symptom = run.symptom;
-    let patience = run.system.patience;
+    let user_deadline = run.system.user_deadline;
     let (from, to) = run.period();
     let middle = from + (to.min(run.system.end) - from) / 2;
     let consider = move |requests: &mut Requests, request: Request| {
         let is_in_period = (from..to).contains(&request.arrived);
-        let Some(severity) = severity(&request, symptom, patience).filter(|_| is_in_period) else {
+        let Some(severity) = severity(&request, symptom, user_deadline).filter(|_| is_in_period) else {
             return;
         };
         if let Symptom::Latency(_) = symptom {
@@ -179,8 +179,8 @@ impl Requests {
 }
 
 /// How well a request shows the symptom, or `None` if it doesn't. No policy can save a request for a dead shard.
-fn severity(request: &Request, symptom: Symptom, patience: Time) -> Option<usize> {
-    let latency = request.latency().filter(|latency| *latency <= patience);
+fn severity(request: &Request, symptom: Symptom, user_deadline: Time) -> Option<usize> {
+    let latency = request.latency().filter(|latency| *latency <= user_deadline);
     let attempts = request.attempts();
     match symptom {
         Symptom::Amplification | Symptom::Retries => (attempts > 1).then_some(attempts),

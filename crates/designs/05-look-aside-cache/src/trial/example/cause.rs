@@ -44,8 +44,8 @@ pub(super) fn moment(run: &Run<'_>, log: &Log, second: Time) -> Event {
     Event::new(second, format!("{text} and can run {capacity}")).then(&format!(
         "{}/s time out after {}{}",
         grouped(counts.timeouts),
-        duration(run.system.patience),
-        if run.system.late_stored {
+        duration(run.system.timeout),
+        if run.system.stores_late_results {
             ""
         } else {
             ", and a late result is discarded"

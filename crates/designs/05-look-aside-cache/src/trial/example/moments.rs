@@ -13,7 +13,7 @@ type Timed = (Time, Entry);
 
 pub(super) fn of(run: &Run<'_>, log: &Log) -> Option<Story> {
     let miss = log.victim(run.symptom, run.failed.misconception)?;
-    let until = miss.at + run.system.patience;
+    let until = miss.at + run.system.timeout;
     let history = run
         .failed
         .entries(move |at, entry: &Entry| entry.key == miss.key && at <= until)?;
@@ -30,7 +30,7 @@ pub(super) fn of(run: &Run<'_>, log: &Log) -> Option<Story> {
     add_load(&mut story, run, log, &miss);
     let failure = match run.symptom {
         Symptom::Duplicates => {
-            let recent = before.partition_point(|(at, _)| *at + run.system.patience < miss.at);
+            let recent = before.partition_point(|(at, _)| *at + run.system.timeout < miss.at);
             add_duplicates(&mut story, &before[recent..], after, filled_at)
         }
         Symptom::Retries => add_retries(&mut story, after),
@@ -53,23 +53,23 @@ fn is_retry((_, entry): &&Timed) -> bool {
 }
 
 fn add_faults(story: &mut Story, system: &System, until: Time) {
-    let System { at, away, emptied, nodes, changes, .. } = *system;
-    if emptied > 0 {
+    let System { fault_start, outage, cold_nodes, nodes, change_rate, .. } = *system;
+    if cold_nodes > 0 {
         story.push(Event::fault(
-            at,
-            format!("{emptied} of the {nodes} cache nodes restart cold"),
+            fault_start,
+            format!("{cold_nodes} of the {nodes} cache nodes restart cold"),
         ));
     }
-    if changes > 0.0 {
+    if change_rate > 0.0 {
         story.push(Event::fault(
-            at,
-            format!("keys 1 to 10, the hottest, start to change {changes} times a second each"),
+            fault_start,
+            format!("keys 1 to 10, the hottest, start to change {change_rate} times a second each"),
         ));
     }
-    if away > Time::ZERO {
-        story.push(Event::fault(at, "the database starts to return only errors"));
-        if at + away < until {
-            story.push(Event::new(at + away, "the database recovers"));
+    if outage > Time::ZERO {
+        story.push(Event::fault(fault_start, "the database starts to return only errors"));
+        if fault_start + outage < until {
+            story.push(Event::new(fault_start + outage, "the database recovers"));
         }
     }
 }
@@ -180,14 +180,14 @@ fn add_request(story: &mut Story, run: &Run<'_>, miss: &Miss, before: &[Timed], 
                 0
             };
             let Some(failed @ (at, entry)) = after.iter().filter(is_failure).nth(earlier) else {
-                return failure(miss.at + run.system.patience, "the request times out with no result");
+                return failure(miss.at + run.system.timeout, "the request times out with no result");
             };
             story.push(event(failed));
             match entry.step {
                 Step::Failed { action: OnError::Retry, .. } => {
                     let later = after.iter().filter(is_retry).filter(|(later, _)| later > at);
                     later.for_each(|retry| story.push(event(retry)));
-                    failure(miss.at + run.system.patience, "the request times out with no result")
+                    failure(miss.at + run.system.timeout, "the request times out with no result")
                 }
                 Step::Failed { action: OnError::Delete, .. } => {
                     failure(*at, "the request fails, and later requests for the key find no entry")

@@ -3,7 +3,7 @@
 use super::{Harm, Run};
 use crate::policy::{Next, Observation, Waiting};
 use crate::system::journal::{Entry, Step};
-use crate::system::{Message, RUSH, System};
+use crate::system::{Message, SPIKE_DURATION, System};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::grouped;
 use sim::Time;
@@ -40,7 +40,7 @@ fn follow(run: &Run<'_>, victim: Message, deadline: Time) -> Option<History> {
             Step::Chosen(observation, next) if is_victim => history.chosen = Some((at, observation, next)),
             Step::Delivered if is_victim => history.delivered = Some(at),
             Step::Chosen(observation, next) if is_waiting && !step.is_discard() => {
-                let has_expired = at - message.written > system.useful_until(&message);
+                let has_expired = at - message.enqueued_at > system.ttl_of(&message);
                 history.others += 1;
                 history.expired += u64::from(has_expired);
                 if has_expired || history.expired == 0 {
@@ -53,13 +53,13 @@ fn follow(run: &Run<'_>, victim: Message, deadline: Time) -> Option<History> {
 }
 
 pub(super) fn of(run: &Run<'_>, message: Message) -> Option<Story> {
-    let expiry = message.written + run.system.useful_until(&message);
+    let expiry = message.enqueued_at + run.system.ttl_of(&message);
     let deadline = match run.harm {
         Harm::LostInvoice => expiry,
-        _ => message.written + run.time_allowed(&message),
+        _ => message.enqueued_at + run.time_allowed(&message),
     };
     let history = follow(run, message, deadline)?;
-    let (article, kind) = if message.invoice {
+    let (article, kind) = if message.is_invoice {
         ("an", "invoice")
     } else {
         ("a", "notification")
@@ -68,9 +68,9 @@ pub(super) fn of(run: &Run<'_>, message: Message) -> Option<Story> {
 
     // A late message fails at its deadline, so what happens to it afterwards is only mentioned.
     let chosen = history.chosen.filter(|(at, ..)| !is_late || *at <= deadline);
-    let age = |at: Time| duration(at - message.written);
+    let age = |at: Time| duration(at - message.enqueued_at);
     let (end, outcome) = match (chosen, history.delivered) {
-        (Some(_), Some(at)) if message.invoice => (at, format!("the invoice arrives after {}", age(at))),
+        (Some(_), Some(at)) if message.is_invoice => (at, format!("the invoice arrives after {}", age(at))),
         (Some(_), Some(at)) => (
             at,
             format!("the notification arrives {} after it expired", duration(at - expiry)),
@@ -98,7 +98,7 @@ pub(super) fn of(run: &Run<'_>, message: Message) -> Option<Story> {
         0 => "an empty queue".into(),
         behind => format!("a queue of {}", grouped(behind as u64)),
     };
-    story.push(Event::new(message.written, format!("{article} {kind} joins {place}")).message(SHOPS, QUEUE));
+    story.push(Event::new(message.enqueued_at, format!("{article} {kind} joins {place}")).message(SHOPS, QUEUE));
     if let Some(other) = history.passed_over.filter(|_| is_late || run.harm == Harm::LostInvoice) {
         let waited = age(chosen.map_or(deadline, |(at, ..)| at));
         let mut text = match history.others {
@@ -128,30 +128,39 @@ pub(super) fn of(run: &Run<'_>, message: Message) -> Option<Story> {
 }
 
 fn add_faults(story: &mut Story, system: &System, until: Time) {
-    let System { at, outage, rush, rate, again, .. } = *system;
-    let mut add = |at: Time, event: Event| {
-        if at <= until {
+    let System { fault_start, outage, spike, rate, customers_retry, .. } = *system;
+    let mut add = |fault_start: Time, event: Event| {
+        if fault_start <= until {
             story.push(event);
         }
     };
     if outage > Time::ZERO {
-        let mut event = Event::fault(at, "the workers go down").on(WORKERS).until(at + outage);
-        if again {
+        let mut event = Event::fault(fault_start, "the workers go down")
+            .on(WORKERS)
+            .until(fault_start + outage);
+        if customers_retry {
             event = event.then("customers retry every notification that is late");
         }
-        add(at, event);
-        add(at + outage, Event::new(at + outage, "the workers recover").on(WORKERS));
+        add(fault_start, event);
+        add(
+            fault_start + outage,
+            Event::new(fault_start + outage, "the workers recover").on(WORKERS),
+        );
     }
-    if rush > 1.0 {
+    if spike > 1.0 {
         let text = format!(
             "traffic rises to {} messages/s; the workers can send {}",
-            rate * rush,
+            rate * spike,
             system.capacity()
         );
-        add(at, Event::fault(at, text).on(SHOPS));
+        add(fault_start, Event::fault(fault_start, text).on(SHOPS));
         add(
-            at + RUSH,
-            Event::new(at + RUSH, format!("traffic returns to {rate} messages/s")).on(SHOPS),
+            fault_start + SPIKE_DURATION,
+            Event::new(
+                fault_start + SPIKE_DURATION,
+                format!("traffic returns to {rate} messages/s"),
+            )
+            .on(SHOPS),
         );
     }
 }

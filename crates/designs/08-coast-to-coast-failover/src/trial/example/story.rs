@@ -2,9 +2,9 @@
 
 use super::{Focus, Harm, History, PROMPTLY};
 use crate::format::seconds;
-use crate::policy::{Action, Observation, PAST, Site};
+use crate::policy::{Action, Observation, Site, UPTIME_AT_START};
 use crate::system::journal::{Entry, Step};
-use crate::system::{Setup, Trouble, Way, Wrong};
+use crate::system::{Setup, SiteFault, SiteFaultKind, Way};
 use design_kit::example::{Call, Event, Story, duration};
 use figures::number;
 use sim::{Time, secs};
@@ -54,7 +54,7 @@ struct Teller<'a> {
 
 impl<'a> Teller<'a> {
     fn add_faults(&mut self, harm: &Harm) {
-        let Setup { troubles, lag, drift_ppm, .. } = &self.history.setup;
+        let Setup { faults, lag, drift_ppm, .. } = &self.history.setup;
         if *drift_ppm != 0.0 {
             let pace = if *drift_ppm < 0.0 { "slow" } else { "fast" };
             let text = format!(
@@ -67,21 +67,23 @@ impl<'a> Teller<'a> {
             let text = format!("the West's replica runs {} behind the primary", duration(*lag));
             self.story.push(Event::fault(Time::ZERO, text).on(lane(Site::West)));
         }
-        for trouble in troubles.iter().filter(|trouble| trouble.from <= harm.at) {
-            let lasting = duration(trouble.lasting);
-            let text = match trouble.what {
-                Wrong::Cut(Way::Both) => format!("the East is partitioned for {lasting}"),
-                Wrong::Cut(Way::FromEast) => format!("traffic from the East is dropped for {lasting}"),
-                Wrong::Cut(Way::ToEast) => format!("traffic to the East is dropped for {lasting}"),
-                Wrong::Away | Wrong::Crash => "the East's databases and orchestrator are lost".into(),
+        for fault in faults.iter().filter(|fault| fault.from <= harm.at) {
+            let lasting = duration(fault.lasting);
+            let text = match fault.kind {
+                SiteFaultKind::Partition(Way::Both) => format!("the East is partitioned for {lasting}"),
+                SiteFaultKind::Partition(Way::FromEast) => format!("traffic from the East is dropped for {lasting}"),
+                SiteFaultKind::Partition(Way::ToEast) => format!("traffic to the East is dropped for {lasting}"),
+                SiteFaultKind::Outage | SiteFaultKind::Crash => "the East's databases and orchestrator are lost".into(),
             };
-            let ends = if trouble.lasting == Time::MAX {
+            let ends = if fault.lasting == Time::MAX {
                 Time::MAX
             } else {
-                trouble.end()
+                fault.end()
             };
-            let mut event = Event::fault(trouble.from, text).on(lane(Site::East)).until(ends);
-            if trouble.what == Wrong::Cut(Way::Both) && self.is_accepting(Site::East, trouble.from + PROMPTLY / 2) {
+            let mut event = Event::fault(fault.from, text).on(lane(Site::East)).until(ends);
+            if fault.kind == SiteFaultKind::Partition(Way::Both)
+                && self.is_accepting(Site::East, fault.from + PROMPTLY / 2)
+            {
                 event = match harm.focus {
                     Focus::OldPrimary(..) => event.then("its new writes can't reach the replica"),
                     Focus::Outage => event.then("the West's writes can't reach the primary"),
@@ -90,7 +92,7 @@ impl<'a> Teller<'a> {
             }
             self.story.push(event);
             // With several partitions, a row for each end would crowd out the decisions.
-            if troubles.len() == 1 && ends <= harm.at {
+            if faults.len() == 1 && ends <= harm.at {
                 self.story
                     .push(Event::new(ends, "the partition ends").on(lane(Site::East)));
             }
@@ -153,18 +155,14 @@ impl<'a> Teller<'a> {
                 });
             }
         }
-        let blocks = |trouble: &Trouble, at: Time| {
-            matches!(trouble.what, Wrong::Cut(Way::Both | Way::ToEast)) && (trouble.from..trouble.end()).contains(&at)
+        let blocks = |fault: &SiteFault, at: Time| {
+            matches!(fault.kind, SiteFaultKind::Partition(Way::Both | Way::ToEast))
+                && (fault.from..fault.end()).contains(&at)
         };
         let is_lost = |tick: &Tick<'_>| {
             (tick.action, tick.observation.primary) == (Action::Freeze, Site::East)
                 && tick.observation.here != Site::East
-                && self
-                    .history
-                    .setup
-                    .troubles
-                    .iter()
-                    .any(|trouble| blocks(trouble, tick.at))
+                && self.history.setup.faults.iter().any(|fault| blocks(fault, tick.at))
         };
         if let Some(tick) = self.ticks.iter().copied().find(is_lost) {
             let from = tick.observation.here;
@@ -180,7 +178,7 @@ impl<'a> Teller<'a> {
         let is_in_fault = |at: Time| {
             self.history
                 .setup
-                .troubles
+                .faults
                 .iter()
                 .any(|fault| (fault.from..fault.end()).contains(&at))
         };
@@ -248,7 +246,7 @@ impl<'a> Teller<'a> {
             self.shown.push(tick.at);
             let decision = Event::decision(tick.at, call(tick.observation, tick.action));
             let mut event = describe(decision.on(lane(tick.observation.here)));
-            if self.history.setup.troubles.iter().all(|trouble| tick.at < trouble.from) {
+            if self.history.setup.faults.iter().all(|fault| tick.at < fault.from) {
                 event = event.then("nothing has failed yet");
             }
             self.story.push(event);
@@ -287,7 +285,7 @@ pub(crate) fn call(observation: &Observation, action: Action) -> Call {
         .input("replica_behind", time(observation.replica_behind))
         .input("writes_behind", writes_behind)
         .input("since_promotion", time(observation.since_promotion))
-        .input("now", number((observation.now - PAST).as_secs(), 1, "s"))
+        .input("now", number((observation.now - UPTIME_AT_START).as_secs(), 1, "s"))
         .returns(format_args!("{action:?}"))
 }
 

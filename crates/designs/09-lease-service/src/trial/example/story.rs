@@ -3,7 +3,7 @@
 use super::{Case, Moment};
 use crate::policy::{Kind, Observation, Request};
 use crate::system::journal::{Step, Who};
-use crate::system::{CLOCK_START, ROUND, System, Trouble};
+use crate::system::{CLOCK_START, IncidentKind, ROUND, System};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::counted;
 use figures::number;
@@ -21,7 +21,7 @@ pub(super) fn corruption(case: &Case<'_>, system: &System) -> Option<Story> {
     let mut story = opening(case, system, late.arrived);
     let round = format!(
         "the first worker starts a round, whose write is due in {}",
-        duration(system.between)
+        duration(system.check_to_write)
     );
     story.push(decision(case, late_round(case)?).then(&round));
 
@@ -84,8 +84,8 @@ pub(super) fn orders(case: &Case<'_>, system: &System) -> Option<Story> {
     story.push(decision(case, round_of(case, first)?).then("the first worker starts a round"));
     let order = Event::new(case.steps[first].at, "the first worker sends the couriers an order");
     let order = order.on(FIRST).message(FIRST, COURIERS);
-    story.push(match system.trouble {
-        Trouble::Cut => order.lost_message(FIRST, STORE).then("its write to the store is lost"),
+    story.push(match system.fault {
+        IncidentKind::Partition => order.lost_message(FIRST, STORE).then("its write to the store is lost"),
         _ => order,
     });
     if last > first {
@@ -116,7 +116,7 @@ pub(super) fn downtime(case: &Case<'_>, system: &System) -> Story {
     }
     let text = format!(
         "the incident ends; neither worker wrote the list for {} in total",
-        duration(incident.idle)
+        duration(incident.downtime)
     );
     story.push(Event::failure(incident.ends, text).on(STORE));
     story
@@ -125,13 +125,13 @@ pub(super) fn downtime(case: &Case<'_>, system: &System) -> Story {
 /// The start of an incident in which the policy held up the first worker before the fault began.
 pub(super) fn before_fault(case: &Case<'_>, system: &System) -> Story {
     let incident = case.incident;
-    let steps = &case.steps[..case.steps.partition_point(|moment| moment.at < incident.strikes)];
+    let steps = &case.steps[..case.steps.partition_point(|moment| moment.at < incident.fault_start)];
     let case = Case { steps, ..*case };
     let mut story = empty_story(&case);
     if let Some(text) = clock_error(system, incident.begins) {
         story.push(Event::new(incident.begins, text).on(FIRST));
     }
-    add_leases(&mut story, &case, system, incident.strikes, false);
+    add_leases(&mut story, &case, system, incident.fault_start, false);
     add_skips(&mut story, &case, Who::First);
     add_rejections(&mut story, &case, Who::First);
     let writes = steps.iter().filter(|moment| moment.accepted() == Some(Kind::Write));
@@ -140,7 +140,7 @@ pub(super) fn before_fault(case: &Case<'_>, system: &System) -> Story {
         counted(writes.count() as u64, "write"),
         duration(ROUND)
     );
-    story.push(Event::failure(incident.strikes, text).on(STORE));
+    story.push(Event::failure(incident.fault_start, text).on(STORE));
     story
 }
 
@@ -237,28 +237,31 @@ fn opening(case: &Case<'_>, system: &System, end: Time) -> Story {
     }
 
     // The scenario with a wrong clock has an outage that is too short to matter.
-    let has_fault = incident.lasts >= ROUND;
-    let recovers = incident.strikes + incident.lasts;
+    let has_fault = incident.fault_duration >= ROUND;
+    let recovers = incident.fault_start + incident.fault_duration;
     if has_fault {
-        let (lane, fault, recovery) = match system.trouble {
-            Trouble::Pause => (FIRST, "the first worker pauses for", Some("the first worker resumes")),
-            Trouble::Held => (
+        let (lane, fault, recovery) = match system.fault {
+            IncidentKind::Pause => (FIRST, "the first worker pauses for", Some("the first worker resumes")),
+            IncidentKind::Delay => (
                 FIRST,
                 "the network starts to delay the first worker's messages by",
                 None,
             ),
-            Trouble::Cut => (
+            IncidentKind::Partition => (
                 FIRST,
                 "the first worker can't reach the lock service or the store for",
                 Some("the partition ends"),
             ),
-            Trouble::Crash => (FIRST, "the first worker crashes, and is down for", None),
-            Trouble::Away => (SERVICE, "the lock service has no leader, so renewals fail for", None),
+            IncidentKind::Crash => (FIRST, "the first worker crashes, and is down for", None),
+            IncidentKind::Outage => (SERVICE, "the lock service has no leader, so renewals fail for", None),
         };
         story.push(
-            Event::fault(incident.strikes, format!("{fault} {}", duration(incident.lasts)))
-                .on(lane)
-                .until(recovers),
+            Event::fault(
+                incident.fault_start,
+                format!("{fault} {}", duration(incident.fault_duration)),
+            )
+            .on(lane)
+            .until(recovers),
         );
         if let Some(text) = recovery.filter(|_| recovers <= end) {
             story.push(Event::new(recovers, text).on(lane));
@@ -280,7 +283,7 @@ fn add_leases(story: &mut Story, case: &Case<'_>, system: &System, end: Time, ha
             _ => None,
         });
     let leases: Vec<(&Moment, u64)> = leases.collect();
-    let before_fault = leases.partition_point(|(moment, _)| moment.at < incident.strikes);
+    let before_fault = leases.partition_point(|(moment, _)| moment.at < incident.fault_start);
     for (index, &(moment, token)) in leases.iter().enumerate() {
         let worker = lane(moment.who);
         let previous = index.checked_sub(1).map(|index| leases[index]);
@@ -289,7 +292,7 @@ fn add_leases(story: &mut Story, case: &Case<'_>, system: &System, end: Time, ha
                 || case
                     .steps
                     .iter()
-                    .any(|step| step.at < incident.strikes && step.holds_up_holder()) =>
+                    .any(|step| step.at < incident.fault_start && step.holds_up_holder()) =>
             {
                 format!("the lock service grants the {worker} the lease, with token {token}")
             }
@@ -300,7 +303,7 @@ fn add_leases(story: &mut Story, case: &Case<'_>, system: &System, end: Time, ha
             Some(_) if has_fault && (index == before_fault || index + 1 == before_fault) => {
                 format!(
                     "the {worker} renews its {} lease, with token {token}",
-                    duration(system.term)
+                    duration(system.lease_duration)
                 )
             }
             _ => continue,
@@ -311,13 +314,13 @@ fn add_leases(story: &mut Story, case: &Case<'_>, system: &System, end: Time, ha
 
 /// How the first worker's clock differs from the others at a given time, if it does.
 fn clock_error(system: &System, at: Time) -> Option<String> {
-    let lost = at.scale(system.slow);
-    let offset = match system.ahead > lost {
-        true => format!("is {} ahead", duration(system.ahead - lost)),
-        false => format!("is {} behind", duration(lost - system.ahead)),
+    let lost = at.scale(system.clock_drift);
+    let offset = match system.clock_skew > lost {
+        true => format!("is {} ahead", duration(system.clock_skew - lost)),
+        false => format!("is {} behind", duration(lost - system.clock_skew)),
     };
-    let rate = format!("runs {:.0}% slow", 100.0 * system.slow);
-    let error = match (system.ahead != lost, system.slow > 0.0) {
+    let rate = format!("runs {:.0}% slow", 100.0 * system.clock_drift);
+    let error = match (system.clock_skew != lost, system.clock_drift > 0.0) {
         (true, true) => format!("{offset}, and {rate}"),
         (true, false) => offset,
         (false, true) => rate,

@@ -13,16 +13,16 @@ struct Request {
     began: Time,
     balancer: usize,
     server: usize,
-    judged: bool,
+    is_measured: bool,
 }
 
 /// One load balancer, with its policy and its view of each server.
 struct Balancer {
     policy: Box<dyn Policy>,
     /// Its in-flight requests to each server.
-    open: Vec<u32>,
+    in_flight: Vec<u32>,
     /// The in-flight counts at the last refresh, which may be stale.
-    stale_open: Vec<u32>,
+    stale_in_flight: Vec<u32>,
     /// Each server's recent responses.
     responses: Vec<Window<Counts, 20>>,
     /// The policy's own random stream, so that its choices don't affect the workload.
@@ -36,7 +36,7 @@ const REFRESH_COUNTS: u64 = 2;
 const END: u64 = 3;
 
 /// All of the load balancers, as one node.
-pub struct Door {
+pub struct LoadBalancers {
     system: System,
     balancers: Vec<Balancer>,
     arrivals: Arrivals,
@@ -52,26 +52,26 @@ pub struct Door {
 /// The first of the random streams that requests use.
 const FIRST_REQUEST: u64 = 1 << 32;
 
-impl Door {
+impl LoadBalancers {
     /// Creates the load balancers, each with its own instance of the policy.
-    pub(super) fn new(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> Door {
+    pub(super) fn new(system: &System, policy: &mut dyn FnMut() -> Box<dyn Policy>, seed: u64) -> LoadBalancers {
         let servers = system.servers as usize;
         let balancer = |number: u32| Balancer {
             policy: policy(),
-            open: vec![0; servers],
-            stale_open: vec![0; servers],
+            in_flight: vec![0; servers],
+            stale_in_flight: vec![0; servers],
             responses: vec![Window::new(system.window); servers],
             random: Stream::new(seed, u64::MAX - 1 - u64::from(number)),
         };
-        Door {
+        LoadBalancers {
             balancers: (0..system.balancers).map(balancer).collect(),
             arrivals: Arrivals::Steady { per_s: system.rate(), until: system.end },
             gaps: Stream::new(seed, u64::MAX),
             seed,
-            client: Client::new(RetryPolicy::once(system.time_out)),
+            client: Client::new(RetryPolicy::once(system.timeout)),
             arrived: 0,
             counts: vec![Counts::default(); servers],
-            totals: Totals { runs: 1, sent: vec![0; servers], lost: vec![0; servers], ..Totals::default() },
+            totals: Totals { runs: 1, sent: vec![0; servers], failures: vec![0; servers], ..Totals::default() },
             system: system.clone(),
         }
     }
@@ -80,7 +80,7 @@ impl Door {
     pub(crate) fn in_flight_and_errors(&self, server: usize, now: Time) -> (u32, u32) {
         let balancer = &self.balancers[0];
         (
-            balancer.open[server],
+            balancer.in_flight[server],
             balancer.responses[server].clone().sum(now).errors,
         )
     }
@@ -93,21 +93,21 @@ impl Door {
                 *counts = responses.sum(now);
             }
             let (counts, system) = (&self.counts, &self.system);
-            let check = |server: usize| !(system.check_sees && system.is_faulty(server as u32, now));
+            let check = |server: usize| !(system.fails_health_check && system.is_faulty(server as u32, now));
             balancer
                 .policy
-                .refresh(&View { now, open: &balancer.open, counts, check: &check });
+                .refresh(&View { now, in_flight: &balancer.in_flight, counts, check: &check });
         }
         cx.set_timer(self.system.refresh, REFRESH);
     }
 
     /// Refreshes the in-flight counts that policies see.
     fn refresh_counts(&mut self, cx: &mut Cx<Msg>) {
-        if self.system.renewed > Time::ZERO {
+        if self.system.count_refresh > Time::ZERO {
             for balancer in &mut self.balancers {
-                balancer.stale_open.copy_from_slice(&balancer.open);
+                balancer.stale_in_flight.copy_from_slice(&balancer.in_flight);
             }
-            cx.set_timer(self.system.renewed, REFRESH_COUNTS);
+            cx.set_timer(self.system.count_refresh, REFRESH_COUNTS);
         }
     }
 
@@ -117,57 +117,61 @@ impl Door {
         self.arrived += 1;
         // Make the same three draws for every request, whatever its outcome.
         let number = random.below(0, self.system.balancers.into()) as usize;
-        let work = random.exponential(self.system.work);
-        let luck = random.unit();
-        let judged = (self.system.judged.0..self.system.judged.1).contains(&now);
+        let work = random.exponential(self.system.service_time);
+        let failure_draw = random.unit();
+        let is_measured = (self.system.measured_period.0..self.system.measured_period.1).contains(&now);
         self.slice(now).requests += 1;
-        self.totals.requests += u64::from(judged);
+        self.totals.requests += u64::from(is_measured);
         let balancer = &mut self.balancers[number];
-        let fresh = self.system.renewed == Time::ZERO;
-        let open = if fresh { &balancer.open } else { &balancer.stale_open };
+        let fresh = self.system.count_refresh == Time::ZERO;
+        let in_flight = if fresh {
+            &balancer.in_flight
+        } else {
+            &balancer.stale_in_flight
+        };
         if balancer.policy.needs_counts() {
             for (counts, responses) in self.counts.iter_mut().zip(&mut balancer.responses) {
                 *counts = responses.sum(now);
             }
         }
         let check = |_: usize| true;
-        let view = View { now, open, counts: &self.counts, check: &check };
+        let view = View { now, in_flight, counts: &self.counts, check: &check };
         let Choice::Server(server) = balancer.policy.choose(&view, &mut balancer.random) else {
             journal::record(now, || Entry::Rejected);
-            self.totals.turned_away += u64::from(judged);
+            self.totals.rejected += u64::from(is_measured);
             return;
         };
-        balancer.open[server] += 1;
-        self.totals.sent[server] += u64::from(judged);
-        let request = Request { began: now, balancer: number, server, judged };
+        balancer.in_flight[server] += 1;
+        self.totals.sent[server] += u64::from(is_measured);
+        let request = Request { began: now, balancer: number, server, is_measured };
         let key = self.client.begin(request, cx);
-        cx.send(1 + server as Id, Msg::Ask { key, work, luck });
+        cx.send(1 + server as Id, Msg::Request { key, work, failure_draw });
     }
 
     fn complete(&mut self, request: Request, outcome: Outcome, now: Time) {
-        let Request { began, balancer, server, judged } = request;
+        let Request { began, balancer, server, is_measured } = request;
         let took = now - began;
         journal::record(now, || Entry::Completed { began, server, outcome });
         let balancer = &mut self.balancers[balancer];
-        balancer.open[server] -= 1;
-        let answered = outcome == Outcome::Answered;
+        balancer.in_flight[server] -= 1;
+        let answered = outcome == Outcome::Succeeded;
         let one = Counts { answers: answered.into(), errors: (!answered).into(), time: took };
         balancer.responses[server].count(now, |counts| counts.merge(&one));
         if answered {
-            self.slice(began).answered += 1;
+            self.slice(began).succeeded += 1;
         }
-        if !judged {
+        if !is_measured {
             return;
         }
         match outcome {
-            Outcome::Answered => {
+            Outcome::Succeeded => {
                 self.totals.answered += 1;
-                self.totals.users.record(took);
+                self.totals.latencies.record(took);
             }
             Outcome::Failed => self.totals.errors += 1,
             Outcome::TimedOut => self.totals.timed_out += 1,
         }
-        self.totals.lost[server] += u64::from(!answered);
+        self.totals.failures[server] += u64::from(!answered);
     }
 
     fn slice(&mut self, at: Time) -> &mut Slice {
@@ -175,11 +179,11 @@ impl Door {
     }
 }
 
-impl Node for Door {
+impl Node for LoadBalancers {
     type Msg = Msg;
 
     fn start(&mut self, cx: &mut Cx<Msg>) {
-        cx.set_timer(self.system.end + self.system.time_out, END);
+        cx.set_timer(self.system.end + self.system.timeout, END);
         self.refresh(cx);
         self.refresh_counts(cx);
         self.arrivals.schedule(&mut self.gaps, ARRIVAL, cx);
@@ -188,9 +192,9 @@ impl Node for Door {
     fn message(&mut self, _: Id, msg: Msg, cx: &mut Cx<Msg>) {
         // The client ignores responses that arrive after the timeout.
         match msg {
-            Msg::Answer(key) => {
+            Msg::Response(key) => {
                 if let Some(request) = self.client.answered(key, cx) {
-                    self.complete(request, Outcome::Answered, cx.now());
+                    self.complete(request, Outcome::Succeeded, cx.now());
                 }
             }
             Msg::Error(key) => {
@@ -198,7 +202,7 @@ impl Node for Door {
                     self.complete(request, Outcome::Failed, cx.now());
                 }
             }
-            Msg::Ask { .. } => {}
+            Msg::Request { .. } => {}
         }
     }
 
@@ -224,14 +228,14 @@ impl Node for Door {
     }
 
     fn look(&self, _: Time) -> NodeView {
-        NodeView { kind: "load balancer", waiting: self.client.waiting(), ..NodeView::of::<Door>() }
+        NodeView { kind: "load balancer", waiting: self.client.waiting(), ..NodeView::of::<LoadBalancers>() }
     }
 }
 
 /// How a request ended.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
-    Answered,
+    Succeeded,
     Failed,
     TimedOut,
 }
