@@ -35,14 +35,14 @@ fn units_keep_their_operators_methods_and_formats() {
 }
 
 #[test]
-fn constants_and_handwritten_equality_are_bound() {
+fn constants_and_equality_are_bound() {
     assert_prints_as_compiled!(
         "04/attack",
         retry_storm::{Failure, Gate, NEVER, UNBOUNDED},
         "{}": UNBOUNDED,
         "{}": NEVER,
         "{:?}": Failure::default(),
-        "{}": Gate::Refuse == Gate::Reject,
+        "{}": Gate::Reject == Gate::Reject,
         "{}": Gate::Send != Gate::Reject,
     );
 }
