@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::comparison::Pair;
-use crate::rules::{FewestOpen, Ties};
+use crate::rules::{LeastConnections, Ties};
 use crate::system::{Fault, System, SystemRun};
 use crate::trial::{format_percent, format_time, pooled};
 use design_kit::Comparison;
@@ -13,7 +13,6 @@ use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{Percent, at_least, at_most, percent};
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 
 /// A load and a fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -65,20 +64,8 @@ struct AttackResult {
 ///
 /// It passes if only the policy that counts errors misses its target, and only when the fault is present.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<AttackResult>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<AttackResult>(answer)
 }
 
 impl AttackOutcome for AttackResult {
@@ -263,24 +250,27 @@ fn system_under(attack: &Attack) -> System {
         takes: attack.takes,
         ..Fault::FAST
     };
-    let (load, judged) = (attack.load.fraction(), (secs(5), secs(20)));
-    System { load, faults: vec![fault], judged, end: judged.1, ..System::default() }
+    let (load, measured_period) = (attack.load.fraction(), (secs(5), secs(20)));
+    System { load, faults: vec![fault], measured_period, end: measured_period.1, ..System::default() }
 }
 
 /// Both policies, with their names in figures.
-const POLICIES: [(&str, FewestOpen); 2] = [
+const POLICIES: [(&str, LeastConnections); 2] = [
     (
         "least connections",
-        FewestOpen { ties: Ties::Random, count_errors: false },
+        LeastConnections { ties: Ties::Random, count_errors: false },
     ),
-    ("error counting", FewestOpen { ties: Ties::Random, count_errors: true }),
+    (
+        "error counting",
+        LeastConnections { ties: Ties::Random, count_errors: true },
+    ),
 ];
 
 fn measure(attack: &Attack) -> [PolicyResult; 2] {
     let system = system_under(attack);
     POLICIES.map(|(_, policy)| {
         let totals = pooled(&system, RUNS, &mut || Box::new(policy));
-        PolicyResult { success_rate: Percent::of(totals.served()), p99: totals.users.quantile(0.99) }
+        PolicyResult { success_rate: Percent::of(totals.success_rate()), p99: totals.latencies.quantile(0.99) }
     })
 }
 

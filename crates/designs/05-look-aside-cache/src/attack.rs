@@ -3,7 +3,7 @@
 use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::lab::system_with;
-use crate::rules::OneForAll;
+use crate::rules::Coalescing;
 use crate::system::{System, SystemRun, Totals};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
@@ -15,7 +15,6 @@ use design_kit::replay::Replay;
 use judge::replay::Lab;
 use judge::{Percent, Verdict, at_least, at_most};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// A request rate, a TTL and a fault.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -55,20 +54,8 @@ struct PolicyResult {
 ///
 /// It passes if only the policy without a limit fails to recover, and both are healthy without the restart.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The results of both policies, in the order of [`POLICIES`].
@@ -217,28 +204,32 @@ impl AttackOutcome for Outcome {
 }
 
 fn system_under(attack: &Attack) -> System {
-    let Attack { requests_per_second: rate, lifetime, emptied } = *attack;
+    let Attack { requests_per_second: rate, lifetime: ttl, emptied: cold_nodes } = *attack;
     let system = system_with("");
-    System { rate, lifetime, emptied, end: system.at + SETTLING_TIME + MEASURED, ..system }
+    System { rate, ttl, cold_nodes, end: system.fault_start + SETTLING_TIME + MEASURED, ..system }
 }
 
 /// Both policies, with their names in a replay.
-const POLICIES: [(&str, OneForAll); 2] = [
-    ("no limit", OneForAll::LEASE),
-    ("limit of 50 queries", OneForAll { most: 50, ..OneForAll::LEASE }),
+const POLICIES: [(&str, Coalescing); 2] = [
+    ("no limit", Coalescing::LEASE),
+    (
+        "limit of 50 queries",
+        Coalescing { max_in_flight: 50, ..Coalescing::LEASE },
+    ),
 ];
 
 fn measure(attack: &Attack) -> [PolicyResult; 2] {
     let system = system_under(attack);
     POLICIES.map(|(_, policy)| {
-        let success_rate = |totals: &Totals| Percent::of(totals.served(system.at + SETTLING_TIME, system.end));
+        let success_rate =
+            |totals: &Totals| Percent::of(totals.success_rate(system.fault_start + SETTLING_TIME, system.end));
         let mut unhealthy_runs = 0;
         let totals = pool_runs(RUNS, |seed| {
             let run = SystemRun::new(&system, Box::new(policy), seed).finish().totals();
             unhealthy_runs += u64::from(success_rate(&run) < UP);
             run
         });
-        let queries = totals.span(system.at + SETTLING_TIME, system.end).queries as f64 / RUNS as f64;
+        let queries = totals.span(system.fault_start + SETTLING_TIME, system.end).queries as f64 / RUNS as f64;
         PolicyResult {
             success_rate: success_rate(&totals),
             unhealthy_runs,

@@ -17,7 +17,6 @@ use design_kit::units::mins;
 use judge::replay::Lab;
 use judge::{Percent, Verdict, at_least, at_most};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// An arrival rate, an outage duration and a notification TTL.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -41,20 +40,8 @@ const TARGET_MISSED: Percent = Percent(90.0);
 ///
 /// It passes if only LIFO misses the delivery target, and both policies meet it without the outage.
 #[track_caller]
-pub fn strike(answer: fn() -> Attack) -> Judged {
-    Judged(AttackTrial::run::<Outcome>(answer))
-}
-
-/// An attack that has been checked. It wraps [`AttackTrial`] to keep the method names of earlier releases.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Judged(AttackTrial);
-
-impl Deref for Judged {
-    type Target = AttackTrial;
-
-    fn deref(&self) -> &AttackTrial {
-        &self.0
-    }
+pub fn run(answer: fn() -> Attack) -> AttackTrial {
+    AttackTrial::run::<Outcome>(answer)
 }
 
 /// The on-time rates of both policies, in the order of [`POLICIES`].
@@ -98,7 +85,7 @@ impl AttackOutcome for Outcome {
     }
 
     fn judge(&self, attempt: &Attempt<Self>) -> Verdict {
-        if !self.baseline.iter().all(|in_time| *in_time >= TARGET_MET) {
+        if !self.baseline.iter().all(|on_time| *on_time >= TARGET_MET) {
             let observed = "even without an outage, too many notifications are late";
             return attempt.no_result(
                 observed,
@@ -203,21 +190,22 @@ impl AttackOutcome for Outcome {
 }
 
 fn system_under(attack: &Attack) -> System {
-    let Attack { messages_per_second: rate, outage, useful } = *attack;
-    System { rate, outage, useful, ..system_with("") }
+    let Attack { messages_per_second: rate, outage, useful: ttl } = *attack;
+    System { rate, outage, ttl, ..system_with("") }
 }
 
 /// Both policies, with their names in a replay.
 const POLICIES: [(&str, InOrder); 2] = [
-    ("LIFO", InOrder { newest: true, spare: Some(secs(5)) }),
-    ("FIFO", InOrder { newest: false, spare: Some(secs(5)) }),
+    ("LIFO", InOrder { is_lifo: true, safety_margin: Some(secs(5)) }),
+    ("FIFO", InOrder { is_lifo: false, safety_margin: Some(secs(5)) }),
 ];
 
 fn measure(attack: &Attack) -> [Percent; 2] {
     let system = system_under(attack);
     POLICIES.map(|(_, policy)| {
-        let judged = pooled(&system, RUNS, &|| Box::new(policy)).span(system.judged.0, system.judged.1);
-        Percent::of(ratio(judged.in_time, judged.notices))
+        let judged =
+            pooled(&system, RUNS, &|| Box::new(policy)).span(system.measured_period.0, system.measured_period.1);
+        Percent::of(ratio(judged.on_time, judged.notifications))
     })
 }
 
@@ -228,7 +216,7 @@ fn describe_backlog(attack: &Attack) -> String {
         "the outage left a backlog of about {}, the workers had {} of headroom to drain it, and the TTL was {}",
         figures::number(system.rate * system.outage.as_secs(), 0, ""),
         figures::number(system.capacity() - system.rate, 1, "messages/s"),
-        format_time(system.useful)
+        format_time(system.ttl)
     )
 }
 

@@ -1,9 +1,8 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` need.
 
-use crate::compat::{claims, merge_claims};
 use crate::parameters::Parameters;
 use crate::policy::Version;
-use crate::system::{Merged, Setup, Trouble};
+use crate::system::{Merged, Setup, StoreFault};
 use crate::timeline::{Attack, History};
 use crate::trial::merging::{self, Probes};
 use crate::{attack, facts, rules};
@@ -12,7 +11,6 @@ use design_kit::replay::Replay;
 use sim::Time;
 
 pub use crate::invariants::first_violation;
-pub use crate::recording::record;
 pub use crate::system::baskets::{IDS_PER_COORDINATOR, change, nth_item};
 pub use crate::system::journal::{Entry, Merge, Write};
 pub use crate::trial::example::items::is_cause;
@@ -21,24 +19,18 @@ pub use crate::trial::variation::Variation;
 /// The duration of a partition or a zone outage.
 pub const FAULT_DURATION: Time = merging::FAULT_DURATION;
 
-/// Milliseconds from a successful update until a page reads the basket.
-pub const PAGE_DELAY_MS: f64 = claims::PAGE_DELAY_MS;
-
-/// The exercise tests whose replays show a claim's scenarios.
-pub const REPLAY_TESTS: [&str; 2] = [merge_claims::PARTITION_TEST, merge_claims::ZONE_OUTAGE_TEST];
-
 /// The setup for lab settings such as `read=2 write=2`.
 pub fn lab_setup(settings: &str) -> Setup {
     Parameters::parse(settings).setup()
 }
 
 /// The basket workload with these faults.
-pub fn baskets(troubles: Vec<Trouble>) -> Setup {
-    merging::baskets(troubles)
+pub fn baskets(faults: Vec<StoreFault>) -> Setup {
+    merging::baskets(faults)
 }
 
 /// Partitions the first zone from the others.
-pub fn first_zone_partitioned(lasting: Time) -> Trouble {
+pub fn first_zone_partitioned(lasting: Time) -> StoreFault {
     merging::first_zone_partitioned(lasting)
 }
 

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
 use crate::knobs;
-use crate::system::Trouble;
+use crate::system::IncidentKind;
 use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const PARTITION: &[(&str, &str)] = &[("fault", "cut"), ("lasts", "40"), ("tail", "no")];
@@ -36,10 +36,10 @@ pub(crate) static OVERVIEW: Overview = Overview {
     conditional_knobs,
     scenarios: &[
         LabScenario::new("pauses of all lengths", &[]),
-        LabScenario::new("40 s pause", LONG_PAUSE).formerly("paused-for-40-seconds"),
-        LabScenario::new("40 s partition", PARTITION).formerly("cut-off-for-40-seconds"),
-        LabScenario::new("holder crash", CRASH).formerly("the-holder-dies"),
-        LabScenario::new("30 s lock service outage", OUTAGE).formerly("no-lock-service-for-30-seconds"),
+        LabScenario::new("40 s pause", LONG_PAUSE),
+        LabScenario::new("40 s partition", PARTITION),
+        LabScenario::new("holder crash", CRASH),
+        LabScenario::new("30 s lock service outage", OUTAGE),
     ],
     ..Overview::DEFAULT
 };
@@ -64,9 +64,9 @@ fn conditional_knobs(run: &RunResults<'_>) -> Vec<(&'static str, bool)> {
             knobs::DEADLINE.name,
             policies.iter().any(|policy| policy.checks_clock()),
         ),
-        (knobs::CLOCK_STOPS.name, fault == Trouble::Pause),
-        (knobs::MESSAGE_DELAY.name, fault == Trouble::Pause),
-        (knobs::FAULT_DURATION.name, fault != Trouble::Crash),
-        (knobs::DURATIONS_VARY.name, fault != Trouble::Crash),
+        (knobs::CLOCK_STOPS.name, fault == IncidentKind::Pause),
+        (knobs::MESSAGE_DELAY.name, fault == IncidentKind::Pause),
+        (knobs::FAULT_DURATION.name, fault != IncidentKind::Crash),
+        (knobs::DURATIONS_VARY.name, fault != IncidentKind::Crash),
     ]
 }

@@ -5,8 +5,7 @@ use designs::fan_out_search::policy::Policy;
 use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
 use designs::fan_out_search::system::{Cell, CellRun, LEAF_QUANTILES, Storm, Totals};
 use designs::fan_out_search::{
-    Action, Attack, Claim, Configuration, DESIGN, Expect, Hedge, Limit, Observation, Plan, Quantity, Settings,
-    at_least, at_most, attack, choose, operate,
+    Action, Attack, Configuration, DESIGN, Hedge, Observation, Settings, at_least, at_most, attack, choose, operate,
 };
 use judge::percent;
 use sim::{Time, ms, secs};
@@ -39,7 +38,7 @@ fn the_same_seed_gives_the_same_run() {
     let two = run(&small(), hedge(18, 6.0), 3);
     assert_eq!(format!("{one:?}"), format!("{two:?}"));
     let other = run(&small(), hedge(18, 6.0), 4);
-    assert_ne!(one.users.mean(), other.users.mean());
+    assert_ne!(one.latencies.mean(), other.latencies.mean());
 }
 
 #[test]
@@ -49,15 +48,15 @@ fn policies_see_the_same_workload() {
     // Hedging 1 ms before the deadline changes almost nothing, and doesn't affect arrivals.
     assert_eq!(wait.queries, late.queries);
     assert_eq!(wait.requests, late.requests);
-    assert_eq!(wait.users.quantile(0.5), late.users.quantile(0.5));
+    assert_eq!(wait.latencies.quantile(0.5), late.latencies.quantile(0.5));
 }
 
 #[test]
 fn every_query_gets_a_response_by_the_deadline() {
     for cell in [
         small(),
-        Cell { machine_off: true, ..small() },
-        Cell { slots: 1, queue: 2, ..small() },
+        Cell { machine_down: true, ..small() },
+        Cell { workers: 1, queue: 2, ..small() },
         Cell {
             storm: Some(Storm { factor: 10.0, share: 1.0, from: secs(1), lasting: secs(2) }),
             ..small()
@@ -66,11 +65,11 @@ fn every_query_gets_a_response_by_the_deadline() {
         for budget in [0.0, 6.0, 100.0] {
             let t = run(&cell, hedge(18, budget), 5);
             assert_eq!(t.requests, t.queries * u64::from(cell.leaves), "{cell:?}");
-            assert_eq!(t.users.len(), t.queries);
+            assert_eq!(t.latencies.len(), t.queries);
             assert!(
-                t.users.quantile(1.0) <= cell.deadline.scale(1.002),
+                t.latencies.quantile(1.0) <= cell.deadline.scale(1.002),
                 "{:?}",
-                t.users.quantile(1.0)
+                t.latencies.quantile(1.0)
             );
             assert!(t.complete <= t.queries);
             assert!(t.hedges <= t.requests);
@@ -84,7 +83,7 @@ fn a_query_waits_for_the_slowest_leaf() {
     let cell = Cell { rate: 20.0, leaves: 69, phases: vec![ms(500), secs(200)], ..Cell::default() };
     let t = run(&cell, NeverHedge, 1);
     // 69 leaves: the leaf's p99, which is 40 ms.
-    let median = t.users.quantile(0.5).as_ms();
+    let median = t.latencies.quantile(0.5).as_ms();
     assert!((38.0..43.0).contains(&median), "{median}");
 }
 
@@ -97,7 +96,7 @@ fn the_hedge_budget_holds_in_a_storm() {
 
 #[test]
 fn a_dead_machine_makes_half_of_the_responses_partial() {
-    let cell = Cell { machine_off: true, ..small() };
+    let cell = Cell { machine_down: true, ..small() };
     let waiting = run(&cell, NeverHedge, 1);
     assert!(
         (0.35..0.60).contains(&waiting.complete_share()),
@@ -110,9 +109,9 @@ fn a_dead_machine_makes_half_of_the_responses_partial() {
 
 #[test]
 fn hedging_does_not_help_with_correlated_latency() {
-    let cell = Cell { shared: 1.0, ..small() };
-    let wait = run(&cell, NeverHedge, 1).users.quantile(0.9).as_ms();
-    let hedging = run(&cell, hedge(20, 100.0), 1).users.quantile(0.9).as_ms();
+    let cell = Cell { correlated_share: 1.0, ..small() };
+    let wait = run(&cell, NeverHedge, 1).latencies.quantile(0.9).as_ms();
+    let hedging = run(&cell, hedge(20, 100.0), 1).latencies.quantile(0.9).as_ms();
     assert!((hedging / wait - 1.0).abs() < 0.05, "{wait} {hedging}");
 }
 
@@ -130,7 +129,7 @@ fn the_defaults_match_the_brief() {
     }
     let cell = Cell::default();
     assert_eq!(f64::from(cell.leaves), given("leaves"));
-    assert_eq!(cell.slots as f64, given("slots"));
+    assert_eq!(cell.workers as f64, given("slots"));
     assert_eq!(cell.queue as f64, given("queue"));
     assert_eq!(cell.rate, given("rate"));
     assert_eq!(cell.network, Time::from_ms_f64(given("network")));
@@ -163,26 +162,18 @@ fn a_policy_that_always_asks_again_does_not_stall_the_run() {
 fn utilisation_never_exceeds_capacity() {
     let storm = Storm { factor: 10.0, share: 1.0, from: secs(1), lasting: secs(3) };
     let cell = Cell { storm: Some(storm), ..small() };
-    let busy = run(&cell, hedge(0, 100.0), 1).busy();
+    let busy = run(&cell, hedge(0, 100.0), 1).utilisation();
     assert!(busy > 0.7 && busy <= 1.0, "{busy}");
 }
 
 /// The same settings for every service. `after` is the hedge delay in ms and the budget, if the plan hedges.
-fn plan(after: Option<(u64, u32)>, deadline: u64) -> Plan {
+fn plan(after: Option<(u64, u32)>, deadline: u64) -> Configuration {
     let hedge = after.map_or(Hedge::Never, |(delay, budget)| Hedge::After {
         delay: ms(delay),
         budget: percent(budget),
     });
     let all = Settings { hedge, deadline: ms(deadline) };
-    let claim = Claim {
-        binding: Limit::LeafTail,
-        expects: [
-            Expect::LatencyP99(ms(45), ms(90)),
-            Expect::ExtraRequests(percent(3.5), percent(6)),
-        ],
-        reverses_when: (Quantity::Leaves, 2.0),
-    };
-    Plan { web_search: all, suggestions: all, archive: all, claim }
+    Configuration { web_search: all, suggestions: all, archive: all }
 }
 
 #[test]
@@ -191,7 +182,7 @@ fn the_lab_accepts_the_settings_of_any_plan() {
         || plan(Some((20, 6)), 5_000),
         || plan(Some((2_000, 250)), 0),
         || plan(None, 55),
-    ] as [fn() -> Plan; 3]
+    ] as [fn() -> Configuration; 3]
     {
         let storm = choose::web_search_in_a_storm();
         let lab = choose::Scenario { scenario: scaled_down(storm.scenario), ..storm }
@@ -212,7 +203,7 @@ fn the_lab_accepts_the_settings_of_any_plan() {
 #[test]
 #[ignore = "slow: repeats long simulations"]
 fn only_a_short_deadline_is_diagnosed_as_too_early() {
-    let diagnosis = |plan: fn() -> Plan| {
+    let diagnosis = |plan: fn() -> Configuration| {
         let trial = choose::web_search_in_a_storm().run(plan);
         trial.complete_responses(at_least(percent(55))).verdict().belief
     };
@@ -228,15 +219,9 @@ fn slowing_many_machines_is_not_diagnosed_as_slowing_one() {
     fn slow(machines: f64) -> Attack {
         Attack { queries_per_second: 100.0, machines: percent(machines), factor: 3.0, lasting: secs(4) }
     }
-    let misconception = |answer: fn() -> Attack| attack::strike(answer).verdict().belief;
+    let misconception = |answer: fn() -> Attack| attack::run(answer).verdict().belief;
     assert_eq!(misconception(|| slow(0.5)).as_deref(), Some("worst_is_one_machine"));
     assert_eq!(misconception(|| slow(10.0)), None);
-}
-
-#[test]
-fn a_true_interval_may_cover_every_correct_answer() {
-    let v = choose::claim_of(|| plan(Some((20, 6)), 1_000)).verdict();
-    assert!(v.passed, "{v}");
 }
 
 #[test]
@@ -244,7 +229,7 @@ fn a_true_interval_may_cover_every_correct_answer() {
 fn a_long_deadline_is_not_blamed_on_hedging() {
     let answer = || {
         let hedge = Hedge::After { delay: ms(40), budget: percent(1) };
-        Configuration { archive: Settings { hedge, deadline: ms(1_000) }, ..plan(None, 1_000).into() }
+        Configuration { archive: Settings { hedge, deadline: ms(1_000) }, ..plan(None, 1_000) }
     };
     let report = choose::archive()
         .run(answer)
@@ -282,6 +267,6 @@ fn a_budget_that_is_checked_too_early_is_described_as_a_hypothetical() {
 #[test]
 fn a_short_overload_is_not_described_as_headroom() {
     let short = || Attack { queries_per_second: 320.0, machines: percent(100), factor: 3.0, lasting: ms(200) };
-    let v = attack::strike(short).verdict();
+    let v = attack::run(short).verdict();
     assert!(v.instead.contains("ended before"), "{v}");
 }

@@ -2,17 +2,15 @@
 
 use design_kit::slices::{SLICE, Slice};
 use designs::photo_store::choose;
-use designs::photo_store::claims::{relieve, turn};
-use designs::photo_store::sizing::{self, World, on_the_table};
-use designs::photo_store::system::{Phase, Pod, PodRun, SLOW, Totals, steady};
+use designs::photo_store::sizing::{self, World, designs_in_brief};
+use designs::photo_store::system::{Phase, Pod, PodRun, SLOW_LATENCY, Totals, steady};
 use designs::photo_store::{
-    Attack, Choice, Claim, Expect, Layout, Plan, Quantity, Resource, at_least, at_most, attack, dollars, gb, kb, ms,
-    percent,
+    Attack, Choice, Configuration, Layout, at_least, at_most, attack, dollars, gb, kb, ms, percent,
 };
 use sim::secs;
 
-fn pod(world: World, choice: Choice, lost: u32, hits: f64) -> Pod {
-    Pod { world, choice, lost, phases: steady(percent(hits), secs(1), secs(6)) }
+fn pod(world: World, choice: Choice, machines_down: u32, hits: f64) -> Pod {
+    Pod { world, choice, machines_down, phases: steady(percent(hits), secs(1), secs(6)) }
 }
 
 fn run(pod: &Pod, seed: u64) -> Totals {
@@ -35,7 +33,7 @@ fn more_of_any_resource_lowers_latency() {
     let world = World::default();
     let p99 = |machines, memory: u32, lost, hits| {
         let choice = Choice { layout: Layout::Files, memory: gb(memory), ..needles(machines) };
-        run(&pod(world, choice, lost, hits), 1).times.quantile(0.99)
+        run(&pod(world, choice, lost, hits), 1).latencies.quantile(0.99)
     };
     let base = p99(8, 48, 1, 85.0);
     assert!(p99(10, 48, 1, 85.0) < base, "machines");
@@ -47,7 +45,7 @@ fn more_of_any_resource_lowers_latency() {
 #[test]
 fn the_layouts_perform_equally_with_all_metadata_in_memory() {
     let world = World::default();
-    let [files, needles] = on_the_table().map(|c| Choice { memory: gb(128), ..c });
+    let [files, needles] = designs_in_brief().map(|c| Choice { memory: gb(128), ..c });
     let [a, b] = [files, needles].map(|c| run(&pod(world, c, 1, 80.0), 2));
     assert_eq!((a.reads, a.operations), (b.reads, b.operations));
     assert!(world.price(&files) > world.price(&needles));
@@ -55,36 +53,23 @@ fn the_layouts_perform_equally_with_all_metadata_in_memory() {
 
 #[test]
 fn only_relaxing_the_bottleneck_helps() {
-    let world = World::default();
-    let p99 = |resource: Option<Resource>| {
-        let (w, c) = resource.map_or((world, needles(6)), |r| relieve(world, needles(6), r));
-        run(&pod(w, c, 1, 80.0), 5).times.quantile(0.99)
-    };
-    assert!(p99(Some(Resource::Operations)) < p99(None).scale(0.9));
-    assert_eq!(p99(Some(Resource::Space)), p99(None));
-    assert_eq!(p99(Some(Resource::Memory)), p99(None));
+    let (world, choice) = (World::default(), needles(6));
+    let p99 = |world, choice| run(&pod(world, choice, 1, 80.0), 5).latencies.quantile(0.99);
+    let baseline = p99(world, choice);
+    let (min, max) = world.operation_time;
+    let faster_disks = World { operation_time: (min * 10 / 11, max * 10 / 11), ..world };
+    assert!(p99(faster_disks, choice) < baseline.scale(0.9));
+    assert_eq!(p99(World { space: world.space * 1.1, ..world }, choice), baseline);
+    assert_eq!(p99(world, Choice { memory: choice.memory * 1.1, ..choice }), baseline);
 }
 
-#[test]
-fn smaller_images_mean_more_images_in_the_same_space() {
-    let (small, brief) = (turn(Quantity::ImageSize, 8.0), World::default());
-    assert!((small.images / brief.images - 10.0).abs() < 1e-9);
-    assert!(small.index(&needles(6)) > gb(8));
-    assert_eq!(small.room(&needles(6)), 1.0);
-}
-
-/// A plan with needles and three replicas for the photo site. The other services and the claim are filler.
-fn plan(machines: u32, memory: u32) -> Plan {
+/// A plan with needles and three replicas for the photo site. The other services are filler.
+fn plan(machines: u32, memory: u32) -> Configuration {
     let photos = Choice { memory: gb(memory), ..needles(machines) };
-    let expects = [
-        Expect::Price(dollars(1), dollars(2)),
-        Expect::BadHourUtilisation(percent(1), percent(2)),
-    ];
-    let claim = Claim { binding: Resource::Operations, expects, reverses_when: (Quantity::Pods, 1.0) };
-    Plan { photos, archive: photos, album: photos, claim }
+    Configuration { photos, archive: photos, album: photos }
 }
 
-fn in_the_bad_hour(plan: fn() -> Plan) -> judge::verdict::Verdict {
+fn in_the_bad_hour(plan: fn() -> Configuration) -> judge::verdict::Verdict {
     choose::photos_in_the_bad_hour()
         .run(plan)
         .reads_p99(at_most(ms(130)))
@@ -92,7 +77,7 @@ fn in_the_bad_hour(plan: fn() -> Plan) -> judge::verdict::Verdict {
 }
 
 #[track_caller]
-fn assert_blames_the_index(plan: fn() -> Plan) {
+fn assert_blames_the_index(plan: fn() -> Configuration) {
     let v = in_the_bad_hour(plan);
     assert!(!v.passed && v.belief.is_none(), "{v}");
     assert!(
@@ -127,13 +112,13 @@ fn too_little_memory_is_told_apart_from_too_few_machines() {
 /// If the layout is what costs too much, the verdict asks about layouts rather than spare machines.
 #[test]
 fn an_expensive_layout_prompts_a_question_about_layouts() {
-    let question = |plan: fn() -> Plan| {
+    let question = |plan: fn() -> Configuration| {
         let trial = choose::photos_in_the_bad_hour().run(plan);
         trial.price(at_most(dollars(65_000))).verdict().ask
     };
     let files = question(|| {
         let p = plan(6, 128);
-        Plan { photos: Choice { layout: Layout::Files, ..p.photos }, ..p }
+        Configuration { photos: Choice { layout: Layout::Files, ..p.photos }, ..p }
     });
     assert!(files.contains("each of the two layouts"), "{files}");
     let spare = question(|| plan(12, 8));
@@ -147,13 +132,17 @@ fn brief(choice: Choice, lost: u32, hits: f64) -> Totals {
 
 #[test]
 fn disk_utilisation_matches_the_calculation() {
-    let (w, [files, needles]) = (World::default(), on_the_table());
+    let (w, [files, needles]) = (World::default(), designs_in_brief());
     for (choice, lost, hits) in [(needles, 0, 90.0), (needles, 1, 80.0), (files, 0, 90.0)] {
         let t = brief(choice, lost, hits);
-        let asked = w.asked(&choice, percent(hits), lost);
-        assert!((t.busy() - asked).abs() < 0.03, "{} against {asked}", t.busy());
-        assert!((t.per_read() - w.per_read(&choice)).abs() < 0.02);
-        assert_eq!((t.unreadable, t.given_up), (0, 0));
+        let asked = w.read_load(&choice, percent(hits), lost);
+        assert!(
+            (t.utilisation() - asked).abs() < 0.03,
+            "{} against {asked}",
+            t.utilisation()
+        );
+        assert!((t.operations_per_read() - w.operations_per_read(&choice)).abs() < 0.02);
+        assert_eq!((t.unreadable, t.rejected), (0, 0));
     }
 }
 
@@ -161,14 +150,14 @@ fn disk_utilisation_matches_the_calculation() {
 fn mean_latency_matches_pollaczek_khinchine() {
     // Uniform from 3 to 17 ms gives a mean of 10 ms and c² = 0.163. The mean wait is ρ/(1−ρ) · (1+c²)/2 · 10 ms.
     let wait = 0.7 / 0.3 * (1.0 + 0.1633) / 2.0 * 10.0;
-    let mean = brief(on_the_table()[1], 1, 80.0).times.mean().as_ms();
+    let mean = brief(designs_in_brief()[1], 1, 80.0).latencies.mean().as_ms();
     assert!((mean - 10.0 - wait).abs() < 2.0, "{mean} ms");
 }
 
 #[test]
 fn reads_fail_when_all_their_replicas_are_down() {
     let unreadable = |copies, lost| {
-        let t = brief(Choice { copies, ..on_the_table()[1] }, lost, 90.0);
+        let t = brief(Choice { copies, ..designs_in_brief()[1] }, lost, 90.0);
         t.unreadable as f64 / t.reads as f64
     };
     assert!((unreadable(1, 1) - 1.0 / 6.0).abs() < 0.02);
@@ -185,21 +174,21 @@ fn photos_that_do_not_fit_are_unreadable() {
 
 #[test]
 fn a_hit_rate_drop_leaves_a_backlog_if_there_are_too_few_disks() {
-    let phases = [(5, 90), (10, 80), (30, 90)].map(|(s, hits)| Phase { until: secs(s), hits: percent(hits) });
-    let (world, choice) = (World::default(), on_the_table()[0]);
-    let run = PodRun::new(&Pod { world, choice, lost: 0, phases: phases.to_vec() }, 1);
+    let phases = [(5, 90), (10, 80), (30, 90)].map(|(s, hits)| Phase { until: secs(s), hit_rate: percent(hits) });
+    let (world, choice) = (World::default(), designs_in_brief()[0]);
+    let run = PodRun::new(&Pod { world, choice, machines_down: 0, phases: phases.to_vec() }, 1);
     let run = run.with_slices().finish();
     let [before, fall, after] = [0, 1, 2].map(|phase| run.totals_of(phase));
     assert!((fall.reads as f64 / before.reads as f64 - 2.0).abs() < 0.1);
-    assert!(fall.times.quantile(0.5) > before.times.quantile(0.5) * 4);
-    assert!(after.times.quantile(0.99) > ms(100));
-    let slow = |s: &Slice| s.quantile_ms(0.5) > Some(SLOW.as_ms());
+    assert!(fall.latencies.quantile(0.5) > before.latencies.quantile(0.5) * 4);
+    assert!(after.latencies.quantile(0.99) > ms(100));
+    let slow = |s: &Slice| s.quantile_ms(0.5) > Some(SLOW_LATENCY.as_ms());
     let last = run.slices().iter().rposition(slow).expect("some are slow") as u64;
     // 5 s at 128% load leaves 1.4 s of work, which drains in about 4 s at 64% load.
     assert!(SLICE * last > secs(10) && SLICE * last < secs(17), "slice {last}");
 }
 
-fn archive(choice: fn() -> Plan) -> judge::Verdict {
+fn archive(choice: fn() -> Configuration) -> judge::Verdict {
     choose::archive_in_the_bad_hour()
         .run(choice)
         .photos_left(at_least(percent(99.9)))
@@ -210,13 +199,13 @@ fn archive(choice: fn() -> Plan) -> judge::Verdict {
 
 #[test]
 fn failed_reads_do_not_count_as_fast() {
-    let v = archive(|| Plan { archive: Choice { copies: 1, ..needles(1) }, ..plan(6, 8) });
+    let v = archive(|| Configuration { archive: Choice { copies: 1, ..needles(1) }, ..plan(6, 8) });
     assert!(
         v.instead.contains("1 machine and cost $13,520, and no reads completed"),
         "{v}"
     );
     assert!(!v.assumes.contains("p99"), "{v}");
-    let at_the_peak = |plan: fn() -> Plan| {
+    let at_the_peak = |plan: fn() -> Configuration| {
         choose::photos_at_the_daily_peak()
             .run(plan)
             .price(at_most(dollars(65_000)))
@@ -229,8 +218,8 @@ fn failed_reads_do_not_count_as_fast() {
 
 #[test]
 fn overprovisioning_the_archive_is_attributed_to_the_right_misconception() {
-    fn bought(machines: u32, copies: u32) -> Plan {
-        Plan { archive: Choice { copies, ..needles(machines) }, ..plan(6, 8) }
+    fn bought(machines: u32, copies: u32) -> Configuration {
+        Configuration { archive: Choice { copies, ..needles(machines) }, ..plan(6, 8) }
     }
     let outcome = |v: judge::Verdict| v.belief.unwrap_or_default();
     assert_eq!(outcome(archive(|| bought(30, 2))), "");
@@ -240,26 +229,9 @@ fn overprovisioning_the_archive_is_attributed_to_the_right_misconception() {
 }
 
 #[test]
-fn an_old_claim_accepts_any_true_price_interval_within_the_width_limit() {
-    fn with(low: u32, high: u32) -> Plan {
-        let p = plan(6, 8);
-        let expects = [
-            Expect::Price(dollars(low), dollars(high)),
-            Expect::BadHourUtilisation(percent(65), percent(75)),
-        ];
-        Plan { claim: Claim { expects, reverses_when: (Quantity::Pods, 6.7), ..p.claim }, ..p }
-    }
-    let v = choose::claim_of(|| with(45_000, 65_000)).verdict();
-    assert!(v.passed, "{v}");
-    for wrong in [|| with(10_000, 90_000), || with(55_000, 65_000)] {
-        assert!(!choose::claim_of(wrong).verdict().passed);
-    }
-}
-
-#[test]
 fn impossible_hardware_is_rejected_before_it_is_measured() {
-    fn with_memory(size: f64) -> Plan {
-        Plan { photos: Choice { memory: gb(size), ..needles(20) }, ..plan(6, 8) }
+    fn with_memory(size: f64) -> Configuration {
+        Configuration { photos: Choice { memory: gb(size), ..needles(20) }, ..plan(6, 8) }
     }
     for impossible in [|| with_memory(-150.0), || with_memory(f64::NAN), || plan(2, 8)] {
         let v = in_the_bad_hour(impossible);
@@ -283,19 +255,19 @@ fn a_failure_names_only_the_setting_that_fixes_it() {
 #[test]
 fn an_attack_that_nearly_works_is_told_so() {
     let near = || Attack { image: kb(8), requests_per_second: 10_500.0, edge_hits: percent(80) };
-    let v = attack::strike(near).verdict();
+    let v = attack::run(near).verdict();
     assert!(v.instead.starts_with("you are close") && v.belief.is_none(), "{v}");
 }
 
 #[test]
 fn overload_before_the_drop_is_not_blamed_on_the_drop() {
-    let outcome = |plan: fn() -> Plan| {
+    let outcome = |plan: fn() -> Configuration| {
         let trial = choose::photos_in_the_bad_hour().run(plan);
         trial.reads_p99(at_most(ms(130))).verdict()
     };
     let v = outcome(|| plan(4, 8));
     assert_eq!(v.belief.as_deref(), Some("ten_points_are_ten_per_cent"), "{v}");
-    let v = outcome(|| Plan { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
+    let v = outcome(|| Configuration { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
     assert!(
         !v.passed && v.belief.as_deref() != Some("ten_points_are_ten_per_cent"),
         "{v}"
