@@ -1,4 +1,5 @@
 // Loads a design's exercise data, and the worksheet that is stored for it.
+import { isFormerStarter } from '../common/migrate.js';
 import { store } from '../common/store.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import * as Downloads from './downloads.js';
@@ -50,16 +51,13 @@ export async function load(name) {
 
 /** Whether the text is this release's starter or an earlier one. @param {ExerciseStep} step @param {string} text */
 export const isStarter = (step, text) =>
-  text.trim() === step.starter.trim() || Boolean(step.formerStarters?.includes(Records.hash(text)));
+  text.trim() === step.starter.trim() || isFormerStarter(step, Records.hash(text));
 
 /** Ignores comment lines and white space, as `judge::starter` does. @param {ExerciseStep} step @param {string} text */
 export function hasStarterCode(step, text) {
   const [ours, theirs] = [step.starter, text].map(source => source.replace(/^[ \t]*\/\/.*/gm, '').replace(/\s/g, ''));
   return ours === theirs;
 }
-
-/** @param {Design} design @param {string} test */
-export const currentTestName = (design, test) => design.renamedTests?.[test] ?? test;
 
 /** @param {Design} design */
 export const storedSheet = ({ number, form }) => sheetToml.fromJson(form, store.get(`dsr.worksheet.${number}`) ?? '');

@@ -1,6 +1,7 @@
 // Reads the files of an export into a `Merge`.
 import * as files from '../common/files.js';
 import { count } from '../common/make.js';
+import { hasThreePartClaim } from '../common/migrate.js';
 import { store } from '../common/store.js';
 import { date, pair } from '../common/values.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
@@ -72,7 +73,7 @@ class Reader {
     });
     // A worksheet that was reset is not exported, but its first commit still counts.
     if (kind === 'predict' && !text) this.worksheet(design, `design = "${design.folder}"\nschema = 1\n`, []);
-    if (text && step.claim && /^pub fn claim\(/m.test(text) && !Designs.isStarter(step, text)) this.oldClaims.push(id);
+    if (text && step.claim && hasThreePartClaim(text) && !Designs.isStarter(step, text)) this.oldClaims.push(id);
 
     const record = Records.validStep({
       progress: this.progress.steps?.[`${design.folder}/${kind}`],
@@ -138,8 +139,9 @@ class Reader {
     const lines = [imported.size ? `Imported: ${Merge.listOf(imported)}.` : 'Nothing new was imported.', ...notes];
     if (this.oldClaims.length) {
       lines.push(
-        `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. These answers still count. To run ` +
-          'one here, delete its “claim” function and the imports that only it uses, then commit the new claim.',
+        `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. Their text and recorded progress are kept, ` +
+          'but they no longer compile, here or in a terminal. Before you run or submit one, press “Reset” in its step, and ' +
+          'copy your settings or policy from “Other versions” into the starter, without the three-part claim.',
       );
     }
     if (this.remaining.size) {

@@ -1,5 +1,6 @@
 // Notices about where the reader's work is kept: an offer to import it from another path, and a warning in Moodle.
 import { button, count, make } from '../common/make.js';
+import { wasCopiedOnFirstVisit } from '../common/migrate.js';
 import { store } from '../common/store.js';
 import { parseStored } from '../common/values.js';
 import { progress } from '../progress.js';
@@ -22,13 +23,10 @@ function readable(path) {
   }
 }
 
-/**
- * The other books on this site that have work. A higher number, such as Moodle's latest revision, comes first.
- * The root is left out: releases up to 0.9.0 wrote its keys from any path, and a first visit has already copied them.
- */
+/** The other books on this site that have work. A higher number, such as Moodle's latest revision, comes first. */
 export const otherBooks = () =>
   [...store.otherBooks()]
-    .filter(([path]) => path !== '/')
+    .filter(([path]) => !wasCopiedOnFirstVisit(path))
     .sort(([a], [b]) => b.localeCompare(a, 'en', { numeric: true }))
     .map(([path, saved]) => ({ path, saved, label: readable(path) }));
 

@@ -1,12 +1,13 @@
 // Stores each exercise step's progress and claim, by the rules of `workbook::progress`. See "Browser storage" in
 // docs/stored-formats.md. A step's ID has the form `02/operate` or `drills/01`.
+import { migrateStep } from '../common/migrate.js';
 import { store } from '../common/store.js';
 import { date, pair, parseStored } from '../common/values.js';
 import { progress as sidebar } from '../progress.js';
 
 const SCHEMA = 1;
 const MAX_HINTS = 3;
-const MAX_TRIES = 1_000_000;
+const MAX_ATTEMPTS = 1_000_000;
 
 /** @param {string} family @param {string} id */
 export const keyOf = (family, id) => `dsr.${family}.${id.replace('/', '.')}`;
@@ -64,7 +65,7 @@ function validProgress(raw) {
     ([, result]) => Number.isFinite(result?.value) && Number.isFinite(result.error) && asText(result.text),
   );
   return {
-    tries: asCount(raw?.tries, MAX_TRIES),
+    tries: asCount(raw?.tries, MAX_ATTEMPTS),
     answer: asText(raw?.answer),
     hints: asCount(raw?.hints, MAX_HINTS),
     solved: date(raw?.solved) ?? undefined,
@@ -85,16 +86,21 @@ function validClaim(raw) {
 
 /** @param {any} raw @returns {StoredStep} */
 export function validStep(raw) {
-  const progress = validProgress(raw?.progress);
-  // Release 0.9.0 stored the hash of the last source with either verdict.
-  const failing = raw?.failing ?? (progress.fallen || !progress.solved ? raw?.judged : undefined);
-  return { progress, claim: validClaim(raw?.claim), passing: asText(raw?.passing), failing: asText(failing) };
+  const { progress, claim, passing, failing } = migrateStep(raw);
+  return {
+    progress: validProgress(progress),
+    claim: validClaim(claim),
+    passing: asText(passing),
+    failing: asText(failing),
+  };
 }
 
 /** @param {string} id */
 export const step = id => validStep(read(keyOf('step', id)));
 /** @param {string} id */
 export const record = id => step(id).progress;
+/** The number of attempts up to the first pass. @param {string} id */
+export const attempts = id => record(id).tries;
 /** Whether any answer has passed, even if only `cargo learn list` said so. @param {string} id */
 export const wasSolved = id => Boolean(record(id).solved) || sidebar.listed('dsr.solved').has(id);
 

@@ -1,4 +1,5 @@
 // Wraps localStorage, and falls back to memory if a write fails. docs/stored-formats.md lists the keys.
+import { copyUnprefixedKeys } from './migrate.js';
 
 const SHEET = /^dsr\.worksheet\.\d\d$/;
 // The kinds that answers/kinds.js marks as work. That table is too large for every page to load, so a test compares them.
@@ -26,29 +27,14 @@ const ownKey = name =>
       ? `dsr.${name.slice(prefix.length)}`
       : '';
 
-/** On a first visit, copies the unprefixed keys: releases up to 0.9.0 didn't record which book wrote them. */
 function claimPrefix() {
   // The script is theme/bundles/core.js. Getting its depth wrong would hide the reader's work.
   const { pathname, protocol } = new URL('../../', /** @type {HTMLScriptElement} */ (document.currentScript).src);
   // A book on disk keeps its work when its folder is moved.
   if (pathname === '/' || protocol === 'file:') return 'dsr.';
   const claimed = `dsr@${pathname}`;
-  const copied = [];
-  try {
-    if (localStorage.getItem(claimed)) return claimed;
-    for (const [key, text] of Object.entries(localStorage)) {
-      const name = claimed + key.slice(4);
-      if (!key.startsWith('dsr.') || SHARED.test(key) || name in localStorage) continue;
-      localStorage.setItem(name, text);
-      copied.push(name);
-    }
-    localStorage.setItem(claimed, '1');
-    return claimed;
-  } catch {
-    // Storage is full or blocked, so keep using the old keys.
-    copied.forEach(name => localStorage.removeItem(name));
-    return 'dsr.';
-  }
+  // If the unprefixed keys can't be copied, the book uses them in place.
+  return copyUnprefixedKeys(claimed, SHARED) ? claimed : 'dsr.';
 }
 
 // Other scripts get events only for this book's keys, without the prefix.

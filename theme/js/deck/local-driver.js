@@ -1,6 +1,7 @@
 // Holds the position and timers when there is no room. They live in the tab's history entry, and so survive a reload.
 // The timers must pass crates/classroom/room/tests/timer-cases.json, as must the room's.
 /** @import { Clock, Manifest, State } from './types.js' */
+import { migrateTimers } from '../common/migrate.js';
 import { locate } from './position.js';
 import { MINUTE, advance } from './timing.js';
 
@@ -13,15 +14,14 @@ export class LocalDriver {
     const query = new URLSearchParams(location.search);
     this.manifest = manifest;
     this.position = locate(manifest, { show: query.get('deck'), slide: query.get('slide') });
-    const { clocks = {}, since = Date.now(), began = null } = history.state?.timers ?? {};
+    const {
+      clocks = {},
+      since = Date.now(),
+      began,
+    } = migrateTimers(history.state?.timers, this.position.show.name) ?? {};
     /** Each visited slide's clock, and when each show left its first slide. The current clock was last read at `since`.
-     * Release 0.12.0 stored only the current show's start.
      * @type {{clocks: Record<string, Clock>, since: number, began: Record<string, number>}} */
-    this.timers = {
-      clocks,
-      since,
-      began: typeof began === 'number' ? { [this.position.show.name]: began } : { ...began },
-    };
+    this.timers = { clocks, since, began: { ...began } };
   }
 
   get projectorUrl() {

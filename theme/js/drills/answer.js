@@ -4,6 +4,7 @@
 // with, and loads with that module when the reader first picks an option.
 import * as Downloads from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
+import { migrateDrillChange } from '../common/migrate.js';
 import { BLANK } from '../common/typed.js';
 import { getEngine } from '../engine.js';
 import * as Dom from '../workspace/dom.js';
@@ -36,8 +37,7 @@ export function parse(text) {
 
 /** A change's name and its number. @param {string} change @param {Record<string, string>} aliases @returns {[string, string]} */
 export function splitChange(change, aliases) {
-  const letter = change.trim().toLowerCase();
-  const text = Object.hasOwn(aliases, letter) ? aliases[letter] : change.trim();
+  const text = migrateDrillChange(change, aliases).trim();
   const [, name, number] = /^([^\s=:]*)[\s=:]*(.*)/.exec(text) ?? [];
   return [name.toLowerCase(), number];
 }

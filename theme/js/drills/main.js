@@ -58,8 +58,8 @@ function setUp() {
 
   /** Progress that was pasted from the terminal has no count. @param {ExerciseStep} step */
   function inAttempts(step) {
-    const { tries } = Records.record(step.id);
-    return tries ? ` in ${tries} attempt${tries === 1 ? '' : 's'}` : '';
+    const attempts = Records.attempts(step.id);
+    return attempts ? ` in ${attempts} attempt${attempts === 1 ? '' : 's'}` : '';
   }
 
   /** @param {ExerciseStep} step */

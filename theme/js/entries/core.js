@@ -1,6 +1,7 @@
 // Every page loads this first. Other bundles link to the modules that it re-exports, so a page has one instance of each.
 export * from '../common/late.js';
 export * from '../common/make.js';
+export * from '../common/migrate.js';
 export * from '../common/set-text.js';
 export * from '../common/store.js';
 export * from '../common/values.js';

@@ -1,13 +1,13 @@
 // Marks the essays that the reader has read, in the list of essays.
 import { make } from '../common/make.js';
+import { migrateEssaysRead } from '../common/migrate.js';
 import { progress } from '../progress.js';
 import * as Reading from './reading.js';
 
 /** @param {Element} list */
 function show(list) {
   for (const old of document.querySelectorAll('.essay-cards .mark, .essays-read')) old.remove();
-  // Earlier releases recorded a debrief only among the pages read.
-  const read = new Set([...Reading.finished(), ...[...progress.listed('dsr.read')].map(Reading.designOf)]);
+  const read = migrateEssaysRead(Reading.finished(), progress.listed('dsr.read'));
   const links = /** @type {NodeListOf<HTMLAnchorElement>} */ (list.querySelectorAll('h2 > a'));
   for (const link of links) {
     const design = Reading.designOf(link.pathname);

@@ -18,7 +18,7 @@ const isRead = address => progress.listed('dsr.read').has(address);
 /** @param {string} id */
 function isAttempted(id) {
   const draft = Records.read(Records.keyOf('draft', id));
-  return Boolean((draft && !draft.isStarter) || Records.record(id).tries || Records.wasSolved(id));
+  return Boolean((draft && !draft.isStarter) || Records.attempts(id) || Records.wasSolved(id));
 }
 
 /** @param {string} number */
@@ -95,7 +95,7 @@ function resumable(started, drills, last) {
     ...Recent.list().flatMap(
       id => work.get(id) ?? inProgress.filter(({ number }) => id.startsWith(number)).map(inDesign),
     ),
-    // Imported work has no order, and nor has work from before release 0.14.0, so start from the last page opened.
+    // Work that isn't in `Recent`, such as imported work, has no order, so start from the last page opened.
     ...[...work.values()].filter(task => task?.href.split('#')[0] === last),
     ...inProgress.filter(({ folder }) => last.startsWith(`designs/${folder}/`)).map(inDesign),
     ...work.values(),

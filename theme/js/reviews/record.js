@@ -17,7 +17,7 @@ import { parseStored } from '../common/values.js';
  * @property {boolean} later Whether it was made after the decision.
  * @property {'draft' | 'submitted' | 'answered'} state
  * @property {string} [concern] The ID of the closest concern, or '' for none of them.
- * @property {Help} [help] Missing from drafts, and from comments that release 0.12.0 saved.
+ * @property {Help} [help] Missing from drafts. On any other comment, that means 'none'.
  *
  * @typedef {object} Review
  * @property {number} schema

@@ -1,6 +1,7 @@
 // Judges answers with the simulator, one test per worker.
 import * as Designs from '../answers/designs.js';
 import * as Records from '../answers/records.js';
+import { migrateBest } from '../common/migrate.js';
 import * as Simulator from './simulator.js';
 
 const { send } = Simulator;
@@ -84,10 +85,7 @@ export async function example(request, signal) {
 
 /** @param {ExerciseStep} step @param {StepResult} result */
 export function scorecard({ id, design, scorecard: declared, rivals }, { outcomes }) {
-  const best = Object.entries(Records.record(id).best).map(([key, result]) => [
-    key.replace(/^[^/]+/, test => Designs.currentTestName(design, test)),
-    result,
-  ]);
+  const best = migrateBest(Records.record(id).best, design.renamedTests);
   const reports = outcomes.map(({ verdict }) => verdict);
-  return send('scorecard', { reports, declared, rivals, best: Object.fromEntries(best) });
+  return send('scorecard', { reports, declared, rivals, best });
 }

@@ -22,7 +22,6 @@ interface TestReport {
   kind: string;
   observed: string;
   assumes: string;
-  belief: string | null;
   objectives?: { key: string }[];
   warnings?: string[];
   diagnosis_pending?: boolean;

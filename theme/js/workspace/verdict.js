@@ -1,5 +1,4 @@
 // Renders what came of a run: an error, a failure with its diagnosis, or a pass.
-import * as Designs from '../answers/designs.js';
 import { button, make } from '../common/make.js';
 import * as Dom from './dom.js';
 /** @import { PageError } from '../answers/downloads.js' */
@@ -16,10 +15,9 @@ const NOT_JUDGED = {
 };
 
 /** Describes a test, even one that the page's data doesn't list. @param {ExerciseStep} step @param {string} test */
-export function checkOf({ checks, design }, test) {
-  const name = Designs.currentTestName(design, test);
-  const check = checks?.find(each => each.test === name);
-  const words = capitalise(name.replaceAll('_', ' '));
+export function checkOf({ checks }, test) {
+  const check = checks?.find(each => each.test === test);
+  const words = capitalise(test.replaceAll('_', ' '));
   const title = words.replace(/\b(iops|lifo|slo)(?=s?\b)/gi, acronym => acronym.toUpperCase());
   return { title, about: check && check.about !== words ? check.about : '', limits: check?.limits ?? [] };
 }
