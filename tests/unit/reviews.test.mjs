@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { textOf, withPlainBlanks } from '../../theme/js/common/files.js';
 import { addDraft, confirmMatch, isTooShort, submitDrafts } from '../../theme/js/reviews/actions.js';
 import { toMarkdown } from '../../theme/js/reviews/markdown.js';
 import { finding, hasSeenBlockers } from '../../theme/js/reviews/outcome.js';
@@ -124,13 +123,4 @@ test('Markdown keeps a comment as text', () => {
   );
   const text = 'The sum:\n\n    max_wait * 2\n```';
   assert.ok(markdown({ text }).endsWith(`\n\n\`\`\`\`\n${text}\n\`\`\`\`\n`));
-});
-
-test('a review file may have odd spaces, which stay in its text', () => {
-  const strings = 'a = "\u00a0\\"\u00a0" # \u00a0\nb = """\n"\u00a0"""\nc = \'\u00a0\'\n';
-  assert.equal(withPlainBlanks(`${strings}schema\u00a0=\u202f1`), `${strings}schema = 1`);
-});
-
-test('a file over the limit is refused with its size', async () => {
-  await assert.rejects(textOf(new Blob([new Uint8Array(1.2e6)]), 1024 ** 2, 'one file'), /is 1\.2 MB, .* is 1 MB/);
 });

@@ -45,7 +45,7 @@ import { progress } from './progress.js';
   }
 
   async function documentOf(file) {
-    if (await file.slice(0, 4).text() === 'PK\x03\x04') throw new Error('it is a zip file. Use “Import answers” above');
+    if (await files.isZip(file)) throw new Error('it is a zip file. Use “Import answers” above');
     const text = await files.textOf(file, LARGEST_FILE, 'a backup');
     const sheet = /^\s*design\s*=\s*["'](\d\d)-/m.exec(text);
     if (sheet && /^\s*schema\s*=/m.test(text)) throw new Wrong(...oneSheet(sheet[1]));

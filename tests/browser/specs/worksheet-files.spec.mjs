@@ -85,7 +85,7 @@ test('a bad file is explained, and no file loses the answers on the page', async
     ['truncated.toml', toml.slice(0, toml.indexOf('answer = [') + 'answer = [1'.length)],
     ['twice.toml', toml + toml],
     ['three-bounds.toml', toml.replace(/answer = \[.*\]/, 'answer = [1, 2, 3]')],
-    ['latin-1.toml', Buffer.from(withReason('größer'), 'latin1'), 'encoding is not supported. Save it as UTF-8'],
+    ['latin-1.toml', Buffer.from(withReason('größer'), 'latin1'), 'latin-1.toml: it is not valid UTF-8'],
     ['corrupted.toml', withReason('gr\ufffder'), 'marks a corrupted character'],
     ['semicolon.toml', toml.replace(/answer = \[.*\]/, '$&;'), 'line 5: unexpected “;” after the value'],
     ['unknown-key.toml', toml.replace('reason =', 'because ='), 'because (valid keys: answer, reason'],

@@ -3,6 +3,7 @@ import * as files from '../common/files.js';
 import { count } from '../common/make.js';
 import { hasThreePartClaim } from '../common/migrate.js';
 import { store } from '../common/store.js';
+import { withPlainBlanks } from '../common/toml.js';
 import { date, pair } from '../common/values.js';
 import * as sheetToml from '../worksheets/sheet-toml.js';
 import * as Designs from './designs.js';
@@ -17,7 +18,7 @@ const RUST_RACES = 'exercises/races/';
 
 /** @param {string} text */
 function parseRecord(text) {
-  const table = dsr.archive.toml.parse(files.withPlainBlanks(text));
+  const table = dsr.archive.toml.parse(withPlainBlanks(text));
   if (table.schema === 1) return /** @type {RecordFile} */ (table);
   if (!['number', 'undefined'].includes(typeof table.schema))
     throw new Error('its schema must be a number without quotation marks, as in schema = 1');

@@ -1,5 +1,6 @@
 // Links that carry a system description in their fragment: "#system=1." and the text, compressed with zlib and
 // encoded as base64url. crates/analyser/system-analyser/src/cli/link.rs writes the same format.
+import { decodeText } from '../common/files.js';
 
 const PREFIX = '#system=';
 const VERSION = '1';
@@ -31,14 +32,14 @@ export async function encode(text) {
 async function inflate(data, maxBytes) {
   const bytes = Uint8Array.from(atob(data.replaceAll('-', '+').replaceAll('_', '/')), c => c.charCodeAt(0));
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
-  const decoder = new TextDecoder('utf-8', { fatal: true });
-  let [text, size] = ['', 0];
+  const chunks = [];
+  let size = 0;
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
     size += chunk.value.length;
     if (size > maxBytes) return reader.cancel().then(() => null);
-    text += decoder.decode(chunk.value, { stream: true });
+    chunks.push(chunk.value);
   }
-  return text + decoder.decode();
+  return decodeText(new Uint8Array(await new Blob(chunks).arrayBuffer()));
 }
 
 /**
@@ -57,5 +58,5 @@ export async function decode(fragment, maxBytes) {
     throw new Error(DAMAGED);
   });
   if (text === null) throw new Error('the description in it is larger than the limit of 1 MB');
-  return text.replace(/\r\n?/g, '\n');
+  return text;
 }

@@ -1,5 +1,5 @@
 // Converts between a stored worksheet and worksheet.toml, for the Evaluate page and for exports of all answers.
-import * as files from '../common/files.js';
+import { parseAsTyped, quoted } from '../common/toml.js';
 import * as typed from '../common/typed.js';
 import { date, pair } from '../common/values.js';
 
@@ -78,7 +78,6 @@ export function fromJson(form, json) {
 
 /** @param {SheetForm} form @param {StoredSheet} sheet */
 export function toToml(form, sheet) {
-  const { quoted } = files;
   const list = (/** @type {unknown[]} */ values) => `[${values.join(', ')}]`;
   const lines = [`design = ${quoted(form.design)}`, `schema = ${SCHEMA}`, ''];
   for (const [id, question] of form.places.flatMap(place => [...place])) {
@@ -125,7 +124,7 @@ function checkKeys(form, values) {
  */
 export function fromToml(form, toml, current) {
   /** @type {Map<string, string | number | string[]>} */
-  const values = files.fromToml(toml.replace(AS_TYPED, 'answer = $1'));
+  const values = parseAsTyped(toml.replace(AS_TYPED, 'answer = $1'));
   checkKeys(form, values);
   const text = (/** @type {string} */ key) => {
     const value = values.get(key) ?? '';
