@@ -1,4 +1,5 @@
 // @ts-check
+import { zipSync } from 'fflate';
 import { CALCULATE, CHOOSE, PHOTOS, dataOf, formulasWith, zipOf } from '../learner.mjs';
 import { expect, test } from '../test.mjs';
 
@@ -72,6 +73,7 @@ test('a bad zip file is explained and changes nothing', async ({ learner }) => {
   encrypted[encrypted.indexOf('PK\x01\x02') + 8] |= 1;
   for (const [cause, zip] of Object.entries({
     'not a zip file': intact.subarray(0, 100),
+    incomplete: Buffer.from(zipSync({ 'inner.zip': intact }, { level: 0 })).subarray(0, -30),
     corrupted: Buffer.from(intact.toString('latin1').replace('intact', 'broken'), 'latin1'),
     password: encrypted,
     'no answers': zipOf({ 'notes.txt': '' }),
