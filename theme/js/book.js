@@ -129,17 +129,6 @@ addEventListener('hashchange', reveal);
 const locked = main.querySelector('.gate[data-assessed]');
 locked?.addEventListener('toggle', () => locked.open && reveal());
 
-// Headings that moved to another page (redirects of book.toml).
-const moved = JSON.parse(byId('moved')?.textContent ?? '{}');
-const follow = () => {
-  if (!moved[location.hash]) return;
-  const target = new URL(moved[location.hash], location.href);
-  target.search ||= location.search;
-  location.replace(target);
-};
-follow();
-addEventListener('hashchange', follow);
-
 // On paper nothing can be unfolded: what a text folds is printed open, and folded again afterwards.
 let unfolded = [];
 addEventListener('beforeprint', () => {

@@ -1,0 +1,59 @@
+// @ts-check
+// A stored reading place can name a page, heading, path or slide that the book no longer has.
+import { BOOK } from '../book.mjs';
+import { AT_ROOT, storeOnce } from '../local-storage.mjs';
+import { readManifest } from '../slides.mjs';
+import { expect, test } from '../test.mjs';
+
+const BRIEF = 'designs/04-retry-storm/index.html';
+/** @param {object} fields */
+const record = fields => JSON.stringify({ schema: 1, ...fields });
+
+test.use(AT_ROOT);
+
+for (const [place, entries] of Object.entries({
+  page: { 'dsr.read': record({ pages: ['removed.html'], last: { page: 'removed.html', title: 'Removed' } }) },
+  heading: { 'dsr.read': record({ pages: [], last: { page: 'method.html#removed', title: 'Removed' } }) },
+  essay: {
+    'dsr.essays': record({
+      essays: ['99'],
+      last: { page: 'designs/99-removed/debrief.html', title: 'Removed', isNext: false, after: '' },
+    }),
+  },
+  path: { 'dsr.path': 'removed method.html' },
+})) {
+  test(`the front page never offers a missing ${place}`, async ({ page }) => {
+    await page.addInitScript(storeOnce(entries));
+    await page.goto('index.html', { waitUntil: 'networkidle' });
+    await expect(page.locator('.ways-in .first-design')).toBeVisible();
+    await expect(page.locator('.resume')).toHaveCount(0);
+
+    await page.evaluate(text => dsr.store.set('dsr.solved', text), record({ steps: ['01/predict'] }));
+    await page.reload();
+    await expect(page.locator('.resume .btn')).toHaveText('Open step 2, calculate');
+  });
+}
+
+test('a path whose saved stop is missing starts again, or continues from the open page', async ({ page }) => {
+  await page.addInitScript(storeOnce({ 'dsr.path': 'hour removed.html#removed' }));
+  await page.goto('index.html');
+  await expect(page.locator('.resume .btn')).toHaveAttribute('href', BRIEF);
+  await page.goto(BRIEF.replace('index', 'discuss'));
+  await expect(page.locator('.path-bar')).toContainText('One-hour path, step 3 of 4');
+});
+
+test('a link to a missing heading opens the top of its page', async ({ page }) => {
+  for (const path of ['how-to-use.html', BRIEF.replace('index', 'exercise'), BRIEF.replace('index', 'debrief')]) {
+    await page.goto(`${path}#removed`);
+    await expect(page.locator('main h1:visible'), path).toBeInViewport();
+  }
+});
+
+test('a deck whose saved slide is missing starts at its first slide', async ({ page }) => {
+  const [{ name, slides }] = readManifest(BOOK).shows;
+  await page.addInitScript(storeOnce({ [`dsr.slides.${name}`]: record({ slide: 'removed', saved: Date.now() }) }));
+  for (const query of ['', '&slide=removed']) {
+    await page.goto(`instructor/slides.html?deck=${name}${query}`);
+    await expect(page.locator('.slide').first()).toHaveAttribute('data-id', slides[0]);
+  }
+});
