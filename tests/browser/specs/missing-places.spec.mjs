@@ -9,9 +9,8 @@ const BRIEF = 'designs/04-retry-storm/index.html';
 /** @param {object} fields */
 const record = fields => JSON.stringify({ schema: 1, ...fields });
 
-test.use(AT_ROOT);
-
-for (const [place, entries] of Object.entries({
+/** @type {Record<string, Record<string, string>>} */
+const PLACES = {
   page: { 'dsr.read': record({ pages: ['removed.html'], last: { page: 'removed.html', title: 'Removed' } }) },
   heading: { 'dsr.read': record({ pages: [], last: { page: 'method.html#removed', title: 'Removed' } }) },
   essay: {
@@ -21,7 +20,11 @@ for (const [place, entries] of Object.entries({
     }),
   },
   path: { 'dsr.path': 'removed method.html' },
-})) {
+};
+
+test.use(AT_ROOT);
+
+for (const [place, entries] of Object.entries(PLACES)) {
   test(`the front page never offers a missing ${place}`, async ({ page }) => {
     await page.addInitScript(storeOnce(entries));
     await page.goto('index.html', { waitUntil: 'networkidle' });
