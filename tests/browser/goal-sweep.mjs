@@ -19,8 +19,8 @@ const grid = combinationsOf(goal);
 let wins = 0;
 for (const settings of grid) {
   const { results, isWon, feedback } = simulate(settings, SEEDS[0]);
-  const isLucky = isWon && !SEEDS.slice(1).every(seed => simulate(settings, seed).isWon);
-  const verdict = isLucky ? 'WINS, but not on every seed' : isWon ? 'WINS' : 'fails';
+  const dependsOnSeed = isWon && !SEEDS.slice(1).every(seed => simulate(settings, seed).isWon);
+  const verdict = dependsOnSeed ? 'WINS, but not on every seed' : isWon ? 'WINS' : 'fails';
   const values = results.map(({ state, qualifier, text }) => `${qualifier} ${text} ${state}`.trim());
   console.log([formatSettings(settings), verdict, ...values, feedback].join('\t'));
   wins += Number(isWon);

@@ -20,7 +20,7 @@ export class Editor {
     this.page = page;
     this.root = page.locator('own-system');
     this.source = this.root.locator('textarea[aria-label="System description as text"]');
-    this.status = this.root.locator('.own-said');
+    this.status = this.root.locator('.own-status');
     this.error = this.root.locator('.own-side .own-wrong');
     this.diagram = this.root.locator('.own-picture');
   }

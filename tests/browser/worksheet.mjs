@@ -36,7 +36,7 @@ export class Worksheet {
     return this.page.locator(`[name="answers.${id}.${name}"]`);
   }
 
-  /** @returns {Promise<StoredSheet>} */
+  /** @returns {Promise<StoredWorksheet>} */
   stored() {
     return storedJson(this.page, this.design.worksheetKey);
   }

@@ -14,13 +14,13 @@ test('a step that hangs fails, and says what it was doing', async t => {
 });
 
 test("a step that fails gives the reason without Playwright's stack and logs", async () => {
-  for (const [thrown, reason] of [
+  for (const [cause, reason] of [
     ['page.evaluate: Error: no lab\nin this page\n    at snapshot (snapshot.js:1:1)', 'no lab\nin this page'],
     ['page.goto: Page crashed\nCall log:\n  - navigating to "races.html"\n', 'Page crashed'],
     ['page.$$eval: Target crashed \nBrowser logs:\n\n<launching> chromium', 'Target crashed'],
   ]) {
     await assert.rejects(
-      step('export races.html', () => Promise.reject(new Error(thrown))),
+      step('export races.html', () => Promise.reject(new Error(cause))),
       { message: `cannot export races.html: ${reason}` },
     );
   }

@@ -28,13 +28,13 @@ globalThis.localStorage = Object.defineProperties(stored, {
 /** Only what was stored remains. */
 function reload() {
   const kept = { ...stored };
-  store.forget();
+  store.clear();
   Object.assign(stored, kept);
 }
 
 beforeEach(() => {
   quota = Infinity;
-  store.forget();
+  store.clear();
 });
 
 test('an answer stays in place if there is no space to keep it as a version', async () => {
@@ -72,7 +72,7 @@ test('so can a debate’s note', async () => {
     return { ...stored };
   };
   const [earlier, later] = [backupWith('Mine'), backupWith('x'.repeat(2000))];
-  store.forget();
+  store.clear();
   Object.assign(stored, earlier);
   for (const free of [500, Infinity]) {
     quota = sizeOf(stored) + free;
@@ -86,8 +86,8 @@ test('a damaged worksheet stays in place if there is no space to set it aside', 
   const [key, damaged] = ['dsr.worksheet.04', 'x'.repeat(900)];
   store.set(key, damaged);
   quota = sizeOf(stored) + 3;
-  const sheet = JSON.stringify({ schema: 1, design: '04-retry-storm', answers: {}, verdict: {} });
-  assert.match((await Backup.restore({ [key]: sheet }, 'the backup')).join(), /Not imported: worksheet 04/);
+  const worksheet = JSON.stringify({ schema: 1, design: '04-retry-storm', answers: {}, verdict: {} });
+  assert.match((await Backup.restore({ [key]: worksheet }, 'the backup')).join(), /Not imported: worksheet 04/);
   assert.equal(stored[key], damaged);
 });
 

@@ -43,7 +43,7 @@ function keysIn(source) {
 const isKnown = ({ text, isPrefix }) =>
   isPrefix ? KINDS.some(({ key }) => key.startsWith(text)) : identify(text).kind !== undefined;
 
-beforeEach(store.forget);
+beforeEach(store.clear);
 
 test('the table knows every key in the scripts', () => {
   const scripts = ['theme/js', 'crates/classroom/room/pages'].flatMap(folder =>
@@ -106,7 +106,7 @@ test('an earlier release has written a sample of every kind that can be exported
 test('an import never shows a key, whether its value is sound, damaged or from a newer release', async () => {
   for (const text of ['1', '{', '{"schema":2}', 7]) {
     for (const key of [...KINDS.map(sampleOf), 'dsr.quiz.04', 'dsr.<b>', 'other.key']) {
-      store.forget();
+      store.clear();
       const summary = (await Backup.restore({ [key]: text })).join(' ');
       assert.doesNotMatch(summary, /dsr\.|other\.key|undefined/, key);
     }
@@ -115,7 +115,7 @@ test('an import never shows a key, whether its value is sound, damaged or from a
 
 test('an import names each of a release’s records in words', async () => {
   for (const [key, text] of Object.entries(RELEASED).filter(([name]) => !name.startsWith('dsr.history.'))) {
-    store.forget();
+    store.clear();
     const summary = (await Backup.restore({ [key]: text })).join(' ');
     assert.match(summary, /^Imported from the backup: /, key);
     assert.doesNotMatch(summary, /dsr\.|undefined|Skipped/, key);
@@ -141,13 +141,13 @@ test('the essays read in two browsers are combined and counted', async () => {
   assert.deepEqual(tallies(Backup.entries()), ['2 essays read']);
 });
 
-const SHEET = '{"schema":1,"design":"04-retry-storm"}';
+const WORKSHEET = '{"schema":1,"design":"04-retry-storm"}';
 
 test('an imported worksheet takes the place of a damaged one, which is set aside and reported', async () => {
   store.set('dsr.worksheet.04', '{');
-  const summary = await Backup.restore({ 'dsr.worksheet.04': SHEET });
+  const summary = await Backup.restore({ 'dsr.worksheet.04': WORKSHEET });
   assert.match(summary.join(' '), /set aside: worksheet 04\./);
-  assert.deepEqual(Backup.entries(), { 'dsr.worksheet.04': SHEET, 'dsr.worksheet.04.unread': '{' });
+  assert.deepEqual(Backup.entries(), { 'dsr.worksheet.04': WORKSHEET, 'dsr.worksheet.04.unread': '{' });
 });
 
 test('an import reports setting aside a record of another kind', async () => {
@@ -159,7 +159,7 @@ test('an import reports setting aside a record of another kind', async () => {
 test('an import leaves a worksheet from a newer release, and says so', async () => {
   const local = { 'dsr.worksheet.04': '{"schema":2}', 'dsr.worksheet.04.unread': 'earlier' };
   for (const [key, text] of Object.entries(local)) store.set(key, text);
-  assert.deepEqual(await Backup.restore({ 'dsr.worksheet.04': SHEET }), [
+  assert.deepEqual(await Backup.restore({ 'dsr.worksheet.04': WORKSHEET }), [
     'Skipped worksheet 04: this browser’s version is from a newer release. Keep the backup.',
   ]);
   assert.deepEqual(Backup.entries(), local);
@@ -178,12 +178,12 @@ test('each different value that is set aside is kept once', () => {
 test('a worksheet with a part that isn’t an object is skipped, and the rest is imported', async () => {
   const skipped = 'Skipped as damaged, or too new for this book: worksheet 04.';
   for (const damage of [{ answers: { a: null } }, { answers: 7 }, { verdict: null }]) {
-    store.forget();
-    store.set('dsr.worksheet.04', SHEET);
-    const damaged = { 'dsr.worksheet.04': JSON.stringify({ ...JSON.parse(SHEET), ...damage }) };
+    store.clear();
+    store.set('dsr.worksheet.04', WORKSHEET);
+    const damaged = { 'dsr.worksheet.04': JSON.stringify({ ...JSON.parse(WORKSHEET), ...damage }) };
     const backup = { 'dsr.debate.10': RELEASED['dsr.debate.10'], ...damaged };
     assert.deepEqual(await Backup.restore(backup), ['Imported from the backup: debate 10.', skipped]);
     assert.deepEqual(await Backup.restore(damaged), [skipped]);
-    assert.equal(store.get('dsr.worksheet.04'), SHEET);
+    assert.equal(store.get('dsr.worksheet.04'), WORKSHEET);
   }
 });

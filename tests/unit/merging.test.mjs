@@ -8,11 +8,11 @@ import * as Revisions from '../../theme/js/answers/revisions.js';
 import * as Votes from '../../theme/js/answers/votes.js';
 import { store } from '../../theme/js/common/store.js';
 
-beforeEach(store.forget);
+beforeEach(store.clear);
 
 /** Writes a note in a browser that holds `entries`, and returns that browser's backup. */
 function backupWith(note, entries = {}) {
-  store.forget();
+  store.clear();
   for (const [key, text] of Object.entries(entries)) store.set(key, text);
   Votes.update('04', { note });
   Backup.checkpoint();
@@ -48,7 +48,7 @@ test('merged progress keeps the first pass and the most hints', () => {
 test('a corrected note replaces its original, which never comes back', async () => {
   const original = backupWith('200 ms');
   const corrected = backupWith('300 ms', original);
-  store.forget();
+  store.clear();
   for (const backup of [original, corrected, original]) await Backup.restore(backup);
   assert.equal(Votes.read('04').note, '300 ms');
 });

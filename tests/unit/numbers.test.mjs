@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { bare, quantity, read, said } from '../../theme/js/common/typed.js';
+import { bare, quantity, read, forDisplay } from '../../theme/js/common/typed.js';
 
 const cases = JSON.parse(
   readFileSync(new URL('../../crates/support/quantity/tests/cases.json', import.meta.url), 'utf8'),
@@ -40,7 +40,7 @@ test('every number that the page prints parses back to the same value', () => {
   for (const digits of ['1', '-1.125', '9.9999', '1.23456789']) {
     for (let power = -12; power <= 24; power++) {
       const value = Number(`${digits}e${power}`);
-      for (const text of [bare(value), said(value)]) assert.equal(read(text).value, value, text);
+      for (const text of [bare(value), forDisplay(value)]) assert.equal(read(text).value, value, text);
     }
   }
 });

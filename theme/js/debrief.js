@@ -5,7 +5,7 @@
 // The build gives each fact that answers a question `data-question="ID"` and `data-unit="UNIT"`.
 import { exactSide, printedValue, shownValue, sideOf } from './common/marking.js';
 import { store } from './common/store.js';
-import { interval, said } from './common/typed.js';
+import { forDisplay, interval } from './common/typed.js';
 import { day } from './common/values.js';
 import { frozen } from './worksheets/gates.js';
 
@@ -38,7 +38,7 @@ import { frozen } from './worksheets/gates.js';
     const value = Number(fact.value);
     const side = sideOf(value, own);
     if (exactSide(printedValue(value, fact.textContent) ?? value, own) === side) return '';
-    return `, at ${said(shownValue(value, own, 0))} ${exactSide(value, own) === side ? 'before' : 'after'} rounding`;
+    return `, at ${forDisplay(shownValue(value, own, 0))} ${exactSide(value, own) === side ? 'before' : 'after'} rounding`;
   }
 
   function clear() {

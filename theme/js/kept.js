@@ -106,10 +106,10 @@ import { progress } from './progress.js';
 
   function show() {
     const list = tallies(AnswerBackup.entries());
-    const trouble = store.trouble();
-    now.textContent = (list.length ? `Saved in this browser: ${list.join(', ')}.` : store.elsewhere() ?? 'Nothing is saved in this browser yet.')
+    const trouble = store.saveError();
+    now.textContent = (list.length ? `Saved in this browser: ${list.join(', ')}.` : store.otherPortNotice() ?? 'Nothing is saved in this browser yet.')
       + (trouble ? ` ${trouble}. New changes will be lost when you leave this page, so export your data to keep them.` : '');
-    now.classList.toggle('trouble', trouble !== null);
+    now.classList.toggle('save-error', trouble !== null);
     progress.show();
   }
 
@@ -145,7 +145,7 @@ import { progress } from './progress.js';
   const question = make('p', '');
   const no = button('Cancel', () => { sure.hidden = true; forget.focus(); });
   sure.append(question, make('p', 'kept-actions', button('Delete everything', () => {
-    store.forget();
+    store.clear();
     // Otherwise the next person would be offered the same work from another path.
     StorageNotices.decline(StorageNotices.otherBooks());
     sure.hidden = true;

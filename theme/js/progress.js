@@ -120,7 +120,7 @@ const lastPage = () => {
 // A first visit downloads none of home/.
 function showResume() {
   document.querySelector('.elsewhere')?.remove();
-  const apart = !lastPage() && store.elsewhere();
+  const apart = !lastPage() && store.otherPortNotice();
   if (apart) main.querySelector('h1 + p')?.after(make('p', 'resume elsewhere', apart));
   const hasBegun = lastPage() || store.hasWork() || ['dsr.path', 'dsr.recent', 'dsr.essays'].some(key => store.get(key));
   if (hasBegun || location.hash.startsWith('#finished-')) need('paths').then(() => need('home')).catch(retry);

@@ -17,7 +17,7 @@ import * as typed from './common/typed.js';
 import { day } from './common/values.js';
 import { announce, spoilers } from './worksheets/gates.js';
 import { brokenLimit, suggestFix, widthRule } from './worksheets/intervals.js';
-import * as sheetToml from './worksheets/sheet-toml.js';
+import * as sheetToml from './worksheets/worksheet-toml.js';
 
 const EXPIRY_WARNING = ` ${lossWarning('also save your answers as worksheet.toml')}`;
 const LARGEST_FILE = 1024 * 1024;
@@ -52,7 +52,7 @@ const heard = (answer, q) => {
   const read = [answer.low, answer.high].map(text => (text.trim() ? end(text, q) : null));
   if (!read.some(Boolean)) return '';
   const turned = read[0]?.value > read[1]?.value ? '. Put the smaller number first.' : '';
-  return read.find(one => one?.why)?.why ?? `Read as ${typed.withUnit(read.map(one => (one ? typed.said(one.value) : '…')).join(' to '), q.unit)}${turned}`;
+  return read.find(one => one?.why)?.why ?? `Read as ${typed.withUnit(read.map(one => (one ? typed.forDisplay(one.value) : '…')).join(' to '), q.unit)}${turned}`;
 };
 
 class Worksheet extends HTMLElement {
@@ -97,7 +97,7 @@ class Worksheet extends HTMLElement {
     this.sheet = stored ?? sheetToml.blank(this);
     this.unsaved = new Set(); // names of fields that were typed into since the sheet was saved
     this.show();
-    if (!stored) setText(this.kept, store.elsewhere() ?? '');
+    if (!stored) setText(this.kept, store.otherPortNotice() ?? '');
     this.form.addEventListener('submit', e => e.preventDefault());
     this.form.addEventListener('input', e => this.typed(e.target));
     onSaveKey(this, () => this.saveAgain());
@@ -134,7 +134,7 @@ class Worksheet extends HTMLElement {
     const trouble = store.set(this.key, JSON.stringify(this.sheet));
     if (!trouble) this.unsaved.clear();
     setText(this.kept, trouble ? `${trouble}. Your answers will be lost when you leave this page, so save them as worksheet.toml.` : `Saved in this browser only.${store.expires ? EXPIRY_WARNING : ''}`);
-    this.kept.classList.toggle('trouble', trouble !== null);
+    this.kept.classList.toggle('save-error', trouble !== null);
     return trouble;
   }
 
@@ -144,7 +144,7 @@ class Worksheet extends HTMLElement {
       if (!this.sheet.updated && !this.unsaved.size) return { note: 'There is nothing to save yet. Your answers are saved as you type.' };
       store.setAside(this.key);
     }
-    return { subject: 'Your worksheet is', trouble: this.save(), rescue: 'Save it as worksheet.toml before you leave this page.' };
+    return { subject: 'Your worksheet is', saveError: this.save(), rescue: 'Save it as worksheet.toml before you leave this page.' };
   }
 
   // The page from the sheet.
@@ -354,7 +354,7 @@ class Worksheet extends HTMLElement {
     try {
       const text = await files.textOf(file, LARGEST_FILE, 'a worksheet');
       if (/^\s*\{\s*"book"/.test(text)) throw new Error('it is a backup of all your data, not a single worksheet. Use “Import a backup” on the page “Your data”');
-      const { sheet, notes } = sheetToml.fromToml(this, text, this.sheet);
+      const { worksheet: sheet, notes } = sheetToml.fromToml(this, text, this.sheet);
       const before = this.sheet;
       this.replace(sheet);
       const words = [`Opened ${file.name}.`, ...notes].join(' ');

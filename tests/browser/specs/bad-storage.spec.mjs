@@ -117,7 +117,7 @@ test('a system description can be opened when storage is full', async ({ page })
     .first()
     .setInputFiles(fileOf('my-system.toml.txt', 'name = "Imported"\n'));
   await expect(page.locator('.own-top select').first()).toContainText('Imported');
-  await expect(page.locator('.own-said').first()).toContainText('storage is full');
+  await expect(page.locator('.own-status').first()).toContainText('storage is full');
 });
 
 for (const [name, value] of Object.entries({ ...BAD_VALUES, ...NIGHTLY_BAD_VALUES })) {

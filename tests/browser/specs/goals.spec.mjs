@@ -210,7 +210,7 @@ test('a win travels in a zip and in a backup, and the earlier one stands', async
   );
   expect([await saved(learner), await saved(elsewhere)]).toEqual([first, first]);
 
-  await elsewhere.page.evaluate(() => dsr.store.forget());
+  await elsewhere.page.evaluate(() => dsr.store.clear());
   for (const each of [learner, elsewhere]) await each.page.goto('your-data.html');
   const buffer = await learner.download('Export all data');
   await elsewhere.page.locator('.kept input').setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });

@@ -56,7 +56,7 @@ function misplacedParts(stage) {
 /** @param {Page} page @param {boolean} hasDiagram */
 async function expectProjectorView(page, hasDiagram) {
   const QUESTION = 'What do you think will happen?';
-  const [dialog, outcome] = [page.locator('dialog[open]'), page.locator('.wall-how')];
+  const [dialog, outcome] = [page.locator('dialog[open]'), page.locator('.lab-projector-outcome')];
   const scenario = page.locator('.lab-scenes [aria-pressed=true]');
   const first = await scenario.innerText();
   await control(page, 'Present').press('Enter');

@@ -59,7 +59,7 @@ test.describe('with reduced motion', () => {
     const figure = page.locator('#figure-cold');
     await figure.getByRole('radio', { name: '20 nodes' }).check();
     await figure.getByRole('slider').press('End');
-    const [drawn = 0] = await marksIn(figure, 'path.gone');
+    const [drawn = 0] = await marksIn(figure, 'path.timed-out');
     expect(5 * drawn + (await numberIn(figure, /^\+/))).toBe(await numberIn(figure, /timed out$/));
   });
 
@@ -69,7 +69,7 @@ test.describe('with reduced motion', () => {
     await figure.getByRole('slider').fill('30');
     const stage = figure.locator('.live-stage');
     const [lane, front, label] = await Promise.all(
-      [stage.locator('path.lane'), stage.locator('path.gone'), stage.getByText(/^Timed out/)].map(async part => {
+      [stage.locator('path.lane'), stage.locator('path.timed-out'), stage.getByText(/^Timed out/)].map(async part => {
         const { x = NaN, width = NaN } = (await part.boundingBox()) ?? {};
         return { right: x + width, centre: x + width / 2 };
       }),

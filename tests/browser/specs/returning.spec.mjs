@@ -15,7 +15,7 @@ async function returnWith(page, values) {
 }
 
 /** A worksheet whose committed answers are all hits. @param {string} number @param {string} [only] */
-function sheet(number, only) {
+function worksheetOf(number, only) {
   const { folder, questions, truths } = dataOf(number);
   const answers = questions.map(({ id, fact }) => [
     id,
@@ -53,9 +53,9 @@ test('calibration counts only the results that the reader may see', async ({ lea
   const waiting = Object.entries(dataOf('06').waitsFor).find(([, others]) => others.length)?.[0];
   await page.setViewportSize({ width: 360, height: 740 });
   await returnWith(page, {
-    'worksheet.01': sheet('01'),
-    'worksheet.06': sheet('06', waiting),
-    'worksheet.17': sheet('17'),
+    'worksheet.01': worksheetOf('01'),
+    'worksheet.06': worksheetOf('06', waiting),
+    'worksheet.17': worksheetOf('17'),
     'worksheet-view': 'class',
   });
   await expect(report).toHaveText(/^13 predictions will count/);
@@ -64,7 +64,9 @@ test('calibration counts only the results that the reader may see', async ({ lea
   await expect(report).toContainText('7 predictions will count');
   await expect(report.locator('svg')).toBeVisible();
   await learner.expectAccessible();
-  await returnWith(page, { 'worksheet.17': { ...sheet('17'), verdict: { decision: 'A', reverses_when: 'It grows' } } });
+  await returnWith(page, {
+    'worksheet.17': { ...worksheetOf('17'), verdict: { decision: 'A', reverses_when: 'It grows' } },
+  });
   await expect(report).toContainText('12 of your 12 intervals');
 });
 
@@ -97,7 +99,7 @@ test('the next task is the work that was last left unfinished @nightly', async (
   await page.goto('designs/04-retry-storm/evaluate.html');
   await page.locator('.question.current input').first().fill('5');
   await expectAfterBrowsing(/in 04 .*Continue your predictions/);
-  await returnWith(page, { 'worksheet.04': sheet('04'), solved: { steps: ['04/predict'] } });
+  await returnWith(page, { 'worksheet.04': worksheetOf('04'), solved: { steps: ['04/predict'] } });
   await expect(page.locator('.resume')).toHaveText(/in 04 .*Open step 2/);
   await page.goto('designs/04-retry-storm/evaluate.html#lab-04');
   await page.locator('.goal').getByRole('slider').first().press('ArrowLeft');
@@ -107,7 +109,7 @@ test('the next task is the work that was last left unfinished @nightly', async (
 });
 
 test('a missed prediction links to its result, once the reader has seen it', async ({ learner, page }) => {
-  const [worksheet, links] = [sheet('01'), page.locator('.missed-predictions a')];
+  const [worksheet, links] = [worksheetOf('01'), page.locator('.missed-predictions a')];
   worksheet.answers[dataOf('01').questions[2].id].first = [0.001, 0.002];
   await returnWith(page, { 'worksheet.01': worksheet, 'worksheet-view': 'class' });
   await expect(page.locator('.calibration')).toContainText('will count');

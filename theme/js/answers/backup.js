@@ -83,13 +83,13 @@ export async function restore(backup, source = 'the backup') {
   await planSteps(merge, rest);
   const skipped = planEntries(merge, rest);
   if (!(await merge.finish())) throw new Error('you cancelled the import');
-  const { imported, notes, differingSheets } = merge;
+  const { imported, notes, differingWorksheets } = merge;
   const lines = [
     imported.size ? `Imported from ${source}: ${Merge.listOf(imported)}.` : '',
     imported.size || notes.length || skipped.length ? '' : `${capitalise(source)} contains nothing new.`,
     ...notes,
-    differingSheets.length
-      ? `Where ${source} differs, this browser’s version was kept: ${Merge.listOf(differingSheets)}. To replace a ` +
+    differingWorksheets.length
+      ? `Where ${source} differs, this browser’s version was kept: ${Merge.listOf(differingWorksheets)}. To replace a ` +
         'worksheet, save the other version as worksheet.toml, then open that file on the design’s Evaluate page here.'
       : '',
     ...skipped,

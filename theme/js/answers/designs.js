@@ -1,7 +1,7 @@
 // Loads a design's exercise data, and the worksheet that is stored for it.
 import { isFormerStarter } from '../common/migrate.js';
 import { store } from '../common/store.js';
-import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as worksheetToml from '../worksheets/worksheet-toml.js';
 import * as Downloads from './downloads.js';
 import * as Records from './records.js';
 
@@ -60,17 +60,18 @@ export function hasStarterCode(step, text) {
 }
 
 /** @param {Design} design */
-export const storedSheet = ({ number, form }) => sheetToml.fromJson(form, store.get(`dsr.worksheet.${number}`) ?? '');
+export const storedWorksheet = ({ number, form }) =>
+  worksheetToml.fromJson(form, store.get(`dsr.worksheet.${number}`) ?? '');
 
 /** The stored worksheet as worksheet.toml. @param {Design} design */
-export function sheetText(design) {
-  const sheet = storedSheet(design);
-  return sheet ? sheetToml.toToml(design.form, sheet) : undefined;
+export function worksheetText(design) {
+  const worksheet = storedWorksheet(design);
+  return worksheet ? worksheetToml.toToml(design.form, worksheet) : undefined;
 }
 
-/** @param {Design} design @param {StoredSheet} sheet */
-export function saveSheet(design, sheet) {
+/** @param {Design} design @param {StoredWorksheet} worksheet */
+export function saveWorksheet(design, worksheet) {
   const key = `dsr.worksheet.${design.number}`;
-  if (!storedSheet(design)) store.setAside(key);
-  store.set(key, JSON.stringify({ ...sheet, updated: new Date().toISOString() }));
+  if (!storedWorksheet(design)) store.setAside(key);
+  store.set(key, JSON.stringify({ ...worksheet, updated: new Date().toISOString() }));
 }

@@ -88,12 +88,12 @@ export function open(step) {
   function put(text) {
     const [stored, isStarter] = [hiddenText ?? storedText(step), Designs.isStarter(step, text)];
     if (stored !== undefined && stored !== draft.text && stored !== text) keepConflicting(stored);
-    const trouble = write(key, { text, parent: hash(draft.text), isStarter });
+    const saveError = write(key, { text, parent: hash(draft.text), isStarter });
     draft.text = text;
     editedHere = true;
     hiddenText = undefined;
     notify();
-    return trouble;
+    return saveError;
   }
 
   addEventListener('storage', event => {
@@ -125,7 +125,7 @@ export function storageWarning() {
   // A version's key is its own. Retrying any other key could overwrite what another tab has saved since.
   const unsaved = keys.filter(key => !key.startsWith('dsr.version.') || store.set(key, store.get(key) ?? ''));
   if (!unsaved.length) return '';
-  return `${store.trouble()}. Your latest work will be lost when you leave this page, so export it first.`;
+  return `${store.saveError()}. Your latest work will be lost when you leave this page, so export it first.`;
 }
 addEventListener('beforeunload', event => {
   if (storageWarning()) event.preventDefault();

@@ -35,11 +35,11 @@ const hasWorksheet = design => design.folder !== Designs.DRILLS;
 
 /** The design's table in progress.toml. @param {Design} design */
 function designProgress(design) {
-  const sheet = Designs.storedSheet(design);
+  const worksheet = Designs.storedWorksheet(design);
   const table = { shown_anyway: ['lab', 'debrief'].some(page => store.get(`dsr.show.${page}.${design.number}`)) };
-  if (!sheet?.committed) return table;
-  const first = Object.fromEntries(Object.entries(sheet.answers).map(([id, answer]) => [id, answer.first]));
-  return { ...table, committed: Records.timestamp(sheet.committed), first };
+  if (!worksheet?.committed) return table;
+  const first = Object.fromEntries(Object.entries(worksheet.answers).map(([id, answer]) => [id, answer.first]));
+  return { ...table, committed: Records.timestamp(worksheet.committed), first };
 }
 
 /** A step's other versions, by their paths in the exercise. @param {ExerciseStep} step */

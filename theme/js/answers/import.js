@@ -5,7 +5,7 @@ import { hasThreePartClaim } from '../common/migrate.js';
 import { store } from '../common/store.js';
 import { withPlainBlanks } from '../common/toml.js';
 import { date, pair } from '../common/values.js';
-import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as worksheetToml from '../worksheets/worksheet-toml.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import { FILES, stemPattern } from './kinds.js';
@@ -52,14 +52,14 @@ class Reader {
   worksheet(design, toml, history) {
     // As in the terminal, the progress file's first commits override those in the worksheet.
     const { first, committed } = this.progress.designs?.[design.folder] ?? {};
-    const recorded = sheetToml.blank(design.form, id => ({ first: first?.[id] }));
+    const recorded = worksheetToml.blank(design.form, id => ({ first: first?.[id] }));
     recorded.committed = date(committed);
     for (const [id, answer] of Object.entries(recorded.answers)) if (pair(first?.[id])) answer.first = first[id];
-    const { sheet, skipped } = sheetToml.fromToml(design.form, toml, recorded);
+    const { worksheet, skipped } = worksheetToml.fromToml(design.form, toml, recorded);
     if (skipped.length) {
       this.merge.notes.push(`Skipped questions that are not on worksheet ${design.number}: ${Merge.listOf(skipped)}.`);
     }
-    this.merge.worksheet(design, sheet, Revisions.endingWith(history, toml));
+    this.merge.worksheet(design, worksheet, Revisions.endingWith(history, toml));
   }
 
   /** @param {ExerciseStep} step @param {Map<string, string[]> | undefined} histories @param {unknown} claim */

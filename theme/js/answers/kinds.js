@@ -117,11 +117,13 @@ const skippedGate = gate => ({
 /** A kind with only one record. @param {string} key @param {string} name @returns {Kind} */
 const single = (key, name) => ({ key, pattern: new RegExp(`^${key.replaceAll('.', '\\.')}$`), name: () => name });
 
-/** @param {Entry} entry @returns {StoredSheet | null} */
-const sheetIn = ({ id, text }) =>
-  parseStored(text, sheet => {
-    const { design, answers = {}, verdict = {} } = sheet;
-    return design.startsWith(`${id}-`) && [answers, verdict, ...Object.values(answers)].every(isObject) ? sheet : null;
+/** @param {Entry} entry @returns {StoredWorksheet | null} */
+const worksheetIn = ({ id, text }) =>
+  parseStored(text, worksheet => {
+    const { design, answers = {}, verdict = {} } = worksheet;
+    return design.startsWith(`${id}-`) && [answers, verdict, ...Object.values(answers)].every(isObject)
+      ? worksheet
+      : null;
   });
 
 /** "Your data" lists the kinds in this order, and a key belongs to the first that matches. @type {Kind[]} */
@@ -134,10 +136,10 @@ export const KINDS = [
     name: id => `worksheet ${id}`,
     isWork: true,
     startsExercise: true,
-    isValid: sheetIn,
+    isValid: worksheetIn,
     restore: Restore.worksheet,
     tally(entries) {
-      const committed = entries.filter(entry => sheetIn(entry)?.committed);
+      const committed = entries.filter(entry => worksheetIn(entry)?.committed);
       return entries.length ? `${count(entries.length, 'worksheet')} (${committed.length} committed)` : '';
     },
   },

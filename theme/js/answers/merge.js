@@ -2,7 +2,7 @@
 import { store } from '../common/store.js';
 import * as typed from '../common/typed.js';
 import { announce } from '../worksheets/gates.js';
-import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as worksheetToml from '../worksheets/worksheet-toml.js';
 import * as Conflicts from './conflicts.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
@@ -20,7 +20,7 @@ export class Merge {
   /** @type {string[]} */
   notes = [];
   /** Worksheets in a backup that differ from this browser's, and so weren't imported whole. @type {string[]} */
-  differingSheets = [];
+  differingWorksheets = [];
   /** Where this browser's version won. @type {string[]} */
   #kept = [];
   /** What wasn't replaced, because there was no space to keep this browser's version. @type {Set<string>} */
@@ -101,49 +101,52 @@ export class Merge {
     else this.plan(apply, { name: id, ours, theirs });
   }
 
-  /** Whether every filled-in field of `part` is the same in `whole`. @param {Design} design @param {StoredSheet} whole @param {StoredSheet} part */
+  /** Whether every filled-in field of `part` is the same in `whole`. @param {Design} design @param {StoredWorksheet} whole @param {StoredWorksheet} part */
   static #contains(design, whole, part) {
-    const [all, some] = [whole, part].map(sheet => {
-      const fields = Object.entries(sheet.answers).flatMap(([id, answer]) => {
+    const [all, some] = [whole, part].map(worksheet => {
+      const fields = Object.entries(worksheet.answers).flatMap(([id, answer]) => {
         const [low, high] = [answer.low, answer.high].map(
-          end => sheetToml.parseEnd(end, /** @type {SheetQuestion} */ (design.questionsById.get(id))).value ?? end,
+          end =>
+            worksheetToml.parseEnd(end, /** @type {WorksheetQuestion} */ (design.questionsById.get(id))).value ?? end,
         );
         return Object.entries({ ...answer, low, high }).map(([field, value]) => [`${id}.${field}`, String(value)]);
       });
-      return [...fields, ...Object.entries(sheet.verdict)].filter(([, value]) => value).map(field => field.join('='));
+      return [...fields, ...Object.entries(worksheet.verdict)]
+        .filter(([, value]) => value)
+        .map(field => field.join('='));
     });
     return some.every(field => all.includes(field));
   }
 
-  /** @param {Design} design @param {StoredSheet} theirs @param {string[]} remote Its history, up to this version. */
+  /** @param {Design} design @param {StoredWorksheet} theirs @param {string[]} remote Its history, up to this version. */
   worksheet(design, theirs, remote) {
     const { form, number } = design;
     const [id, name] = [`${number}/predict`, `worksheet ${number}`];
-    const ours = Designs.storedSheet(design) ?? sheetToml.blank(form);
-    const [ourText, theirText] = [ours, theirs].map(sheet => sheetToml.toToml(form, sheet));
+    const ours = Designs.storedWorksheet(design) ?? worksheetToml.blank(form);
+    const [ourText, theirText] = [ours, theirs].map(worksheet => worksheetToml.toToml(form, worksheet));
     const local = Revisions.endingWith(Revisions.stored(id), ourText);
-    /** @param {StoredSheet} result */
+    /** @param {StoredWorksheet} result */
     const apply = result => {
       const isUnchanged = Merge.#contains(design, ours, result) && Merge.#contains(design, result, ours);
       // Another tab may have edited it while the reader was deciding.
-      const latest = Designs.storedSheet(design) ?? ours;
+      const latest = Designs.storedWorksheet(design) ?? ours;
       const displaces = !isUnchanged && !Merge.#contains(design, result, latest);
-      if (displaces && !this.#mayReplace(id, sheetToml.toToml(form, latest), name)) return;
+      if (displaces && !this.#mayReplace(id, worksheetToml.toToml(form, latest), name)) return;
       if (!Merge.#contains(design, result, theirs)) {
         Drafts.keepVersion(id, theirText, 'imported');
         this.#kept.push(name);
       }
-      if (!isUnchanged) Designs.saveSheet(design, result);
+      if (!isUnchanged) Designs.saveWorksheet(design, result);
       Revisions.save(id, result === ours ? Revisions.merge(local, remote) : Revisions.merge(remote, local));
       if (isUnchanged) return;
       this.imported.add(name);
       if (result.committed) announce(number);
     };
-    const union = sheetToml.fromJson(form, JSON.stringify(store.joined(ours, theirs, true))) ?? ours;
+    const union = worksheetToml.fromJson(form, JSON.stringify(store.mergeWorksheets(ours, theirs, true))) ?? ours;
     const keepsCommit = Object.entries(ours.answers).every(
       ([question, { first }]) => !first.length || `${theirs.answers[question]?.first}` === `${first}`,
     );
-    if ([ours, theirs].every(sheet => Merge.#contains(design, union, sheet))) this.plan(() => apply(union));
+    if ([ours, theirs].every(worksheet => Merge.#contains(design, union, worksheet))) this.plan(() => apply(union));
     else if (Revisions.isNewer(remote, local) && keepsCommit) this.plan(() => apply(theirs));
     else if (Revisions.isNewer(local, remote)) this.plan(() => apply(ours));
     else this.plan(useImported => apply(useImported ? theirs : ours), { name, ours: ourText, theirs: theirText });

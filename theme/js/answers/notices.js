@@ -68,15 +68,15 @@ export async function importFrom({ path, label }) {
   const lines = await Backup.restore(store.otherBooks().get(path) ?? {}, `the book at ${label}`);
   progress.show();
   document.dispatchEvent(new Event('dsr:import'));
-  const trouble = store.trouble();
-  if (!trouble) {
+  const saveError = store.saveError();
+  if (!saveError) {
     if (!lines.some(line => line.startsWith('Not imported'))) decline([{ path }]);
     return lines;
   }
   const warning = make(
     'span',
     {},
-    `${trouble}, so some of the work from the book at ${label} could not be saved here. The original is unchanged, ` +
+    `${saveError}, so some of the work from the book at ${label} could not be saved here. The original is unchanged, ` +
       'and you can import it again on the page ',
     yourData(),
     '.',

@@ -58,7 +58,7 @@ export const worksheet = (merge, { key, text }, name) =>
       merge.notes.push(`Skipped ${name}: this browser’s version is from a newer release. Keep the backup.`);
       return;
     }
-    const [ours, theirs] = [parseStored(store.get(key), sheet => (sheet.design ? sheet : null)), JSON.parse(text)];
+    const [ours, theirs] = [parseStored(store.get(key), stored => (stored.design ? stored : null)), JSON.parse(text)];
     if (!ours) {
       store.setAside(key);
       // With no space for its copy, the unreadable record has to stay where it is.
@@ -67,8 +67,8 @@ export const worksheet = (merge, { key, text }, name) =>
       else put(merge, key, text, name);
       return;
     }
-    const both = store.joined(ours, theirs, true);
+    const both = store.mergeWorksheets(ours, theirs, true);
     if (!isSame(both, ours)) put(merge, key, JSON.stringify(both), name);
     if (!isSame(both.answers, theirs.answers) || !isSame(both.verdict, theirs.verdict) || isSame(both, ours))
-      merge.differingSheets.push(name);
+      merge.differingWorksheets.push(name);
   });

@@ -10,7 +10,7 @@ const LABELS = { untouched: 'Not started', unjudged: 'No verdict yet', failing: 
 const judgedLines = toml => toml?.match(/^(first|mechanism) = .*/gm)?.join();
 
 /** The step's answer, as it would be exported. @param {ExerciseStep} step */
-export const answerOf = step => (step.kind === 'predict' ? Designs.sheetText(step.design) : Drafts.answer(step));
+export const answerOf = step => (step.kind === 'predict' ? Designs.worksheetText(step.design) : Drafts.answer(step));
 
 /** @param {ExerciseStep} step @returns {keyof typeof LABELS} */
 export function of(step) {

@@ -1,32 +1,32 @@
-// Stored answers and exercise data. sheet-toml.js uses the worksheet types too.
+// Stored answers and exercise data. worksheet-toml.js uses the worksheet types too.
 
-interface SheetAnswer {
+interface WorksheetAnswer {
   low: string;
   high: string;
   reason: string;
   mechanism: string;
   first: number[];
 }
-interface SheetQuestion {
+interface WorksheetQuestion {
   unit: string;
   scale: string;
   comment?: string;
 }
 
-interface StoredSheet {
+interface StoredWorksheet {
   schema: number;
   design: string;
   updated: string | null;
   committed: string | null;
-  answers: Record<string, SheetAnswer>;
+  answers: Record<string, WorksheetAnswer>;
   verdict: Record<string, string>;
 }
 
-interface SheetForm {
+interface WorksheetForm {
   /** The design's folder. */
   design: string;
   /** Each question, followed by those it replaced, by ID. */
-  places: Map<string, SheetQuestion>[];
+  places: Map<string, WorksheetQuestion>[];
 }
 
 /** A step's table in progress.toml; see `workbook::progress::StepRecord`. */
@@ -113,7 +113,7 @@ interface Progress {
 }
 type PageErrorKind = 'download' | 'outdated' | 'timeout' | 'memory' | 'browser' | 'internal';
 
-interface AnswerQuestion extends SheetQuestion {
+interface AnswerQuestion extends WorksheetQuestion {
   id: string;
   fact: string;
   text: string;
@@ -184,5 +184,5 @@ interface Design extends ExerciseData {
   steps: ExerciseStep[];
   /** Includes former questions. */
   questionsById: Map<string, AnswerQuestion>;
-  form: SheetForm;
+  form: WorksheetForm;
 }

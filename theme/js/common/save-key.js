@@ -4,13 +4,13 @@ import { make } from './make.js';
 /**
  * @typedef {object} SaveOutcome
  * @property {string} [subject] Such as "Your code is". Leave it out if there was nothing to save.
- * @property {string | null} [trouble] Why it wasn't saved.
+ * @property {string | null} [saveError] Why it wasn't saved.
  * @property {string} [rescue] How to keep it in that case.
  * @property {string} [note] What saving doesn't cover, or why there was nothing to save.
  */
 
 const SHOW_MS = 5000;
-const SHOW_TROUBLE_MS = 15_000;
+const SHOW_ERROR_MS = 15_000;
 
 /** @param {KeyboardEvent} event */
 function isSaveKey({ key, code, ctrlKey, metaKey, altKey, shiftKey }) {
@@ -25,14 +25,14 @@ const noticeArea = () =>
   document.body.appendChild(make('div', { className: 'save-notice', role: 'status' }));
 
 /** @param {SaveOutcome} outcome */
-function show({ subject, trouble, rescue, note }) {
-  const sentences = trouble
-    ? [`${subject} not saved.`, `${trouble}.`, rescue]
+function show({ subject, saveError, rescue, note }) {
+  const sentences = saveError
+    ? [`${subject} not saved.`, `${saveError}.`, rescue]
     : [subject && `${subject} saved in this browser.`, note];
   // Screen readers announce a new element even if its text is the same as the last one's.
-  const message = make('p', { className: trouble ? 'trouble' : '' }, sentences.filter(Boolean).join(' '));
+  const message = make('p', { className: saveError ? 'save-error' : '' }, sentences.filter(Boolean).join(' '));
   noticeArea().replaceChildren(message);
-  setTimeout(() => message.remove(), trouble ? SHOW_TROUBLE_MS : SHOW_MS);
+  setTimeout(() => message.remove(), saveError ? SHOW_ERROR_MS : SHOW_MS);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Wraps localStorage, and falls back to memory if a write fails. docs/stored-formats.md lists the keys.
 import { copyUnprefixedKeys } from './migrate.js';
 
-const SHEET = /^dsr\.worksheet\.\d\d$/;
+const WORKSHEET = /^dsr\.worksheet\.\d\d$/;
 // The kinds that answers/kinds.js marks as work. That table is too large for every page to load, so a test compares them.
 const WORK = /^dsr\.(worksheet\.\d\d$|solved$|(draft|version|step|debate|goal|review|reality|race|system)\.)/;
 const CLEARED_AT = 'dsr.forgotten'; // Tells other file:// pages when all data was deleted.
@@ -77,9 +77,9 @@ export const store = {
   /** Whether something other than the reader can erase their work. */
   expires: isInMoodle || navigator.vendor.startsWith('Apple'),
   /** Why some data is unsaved, or null. */
-  trouble: () => (memory.size ? writeError : null),
+  saveError: () => (memory.size ? writeError : null),
   /** Whether some data is unsaved for lack of space, rather than because storage is blocked. */
-  isFull: () => store.trouble() === FULL,
+  isFull: () => store.saveError() === FULL,
   /** Whether the browser refused the last write to this key. @param {string} key */
   isUnsaved: key => memory.has(key),
   /**
@@ -139,7 +139,7 @@ export const store = {
       .sort();
   },
   /** Deletes all of this book's data. */
-  forget() {
+  clear() {
     store.keys().forEach(store.remove);
     if (frame) store.set(CLEARED_AT, new Date().toISOString());
     if (localPort) document.cookie = 'dsr.port=; path=/; max-age=0';
@@ -162,18 +162,18 @@ export const store = {
     return name;
   },
   setAsideKeys,
-  joined,
-  elsewhere,
+  mergeWorksheets,
+  otherPortNotice,
 };
 
 /**
  * Merges two versions of a worksheet. `a` wins; `b` supplies missing first commits, and optionally other fields.
- * @param {StoredSheet} a
- * @param {StoredSheet} b
+ * @param {StoredWorksheet} a
+ * @param {StoredWorksheet} b
  * @param {boolean} fillBlanks
- * @returns {StoredSheet}
+ * @returns {StoredWorksheet}
  */
-function joined(a, b, fillBlanks) {
+function mergeWorksheets(a, b, fillBlanks) {
   const fill = (/** @type {Record<string, any>} */ base = {}, /** @type {Record<string, any>} */ other = {}) => {
     const merged = { ...base };
     for (const [field, value] of Object.entries(other))
@@ -182,7 +182,7 @@ function joined(a, b, fillBlanks) {
   };
   const answers = { ...a.answers };
   for (const [id, answer] of Object.entries(b.answers ?? {}))
-    answers[id] = /** @type {SheetAnswer} */ (fill(answers[id], answer));
+    answers[id] = /** @type {WorksheetAnswer} */ (fill(answers[id], answer));
   return { ...a, committed: a.committed ?? b.committed, answers, verdict: fill(a.verdict, b.verdict) };
 }
 
@@ -192,7 +192,7 @@ function rememberPort() {
   if (localPort) document.cookie = `dsr.port=${localPort}; path=/; max-age=31536000; samesite=strict`;
 }
 /** Returns a notice if the worksheets are stored under another port. */
-function elsewhere() {
+function otherPortNotice() {
   const port = localPort && /(?:^|; )dsr\.port=(\d+)/.exec(document.cookie)?.[1];
   if (!port || port === localPort || hasWork()) return null;
   return (
@@ -268,7 +268,8 @@ function reconcile(key, local, remote) {
   const [first, second] = written.has(key) ? [local, remote] : [remote, local];
   try {
     const [a, b] = [JSON.parse(first), JSON.parse(second)];
-    if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));
+    if (WORKSHEET.test(key))
+      return JSON.stringify(b.updated > a.updated ? mergeWorksheets(b, a, false) : mergeWorksheets(a, b, false));
     for (const [name, list] of Object.entries(b))
       if (name !== 'moves' && Array.isArray(list) && Array.isArray(a[name]))
         a[name] = [...new Set([...a[name], ...list.filter(item => typeof item === 'string')])];

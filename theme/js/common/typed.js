@@ -9,7 +9,7 @@ export const bare = n => {
   return /^-?[1-9]\d{0,2}\.\d{3}$/.test(text) ? text + '0' : text;
 };
 /** For display: 1 200 000. @param {number} n */
-export const said = n =>
+export const forDisplay = n =>
   bare(n).replace(/^(-?)(\d{5,})/, (_, sign, digits) => sign + digits.replace(/\B(?=(\d{3})+$)/g, '\u202f'));
 
 /** A unit as it follows a number: "18 ms", but "99%" and "3×". @param {string} unit */
@@ -36,7 +36,7 @@ export const withUnit = (text, name) => {
  * @param {number[]} bounds
  * @param {string} unit
  */
-export const interval = (bounds, unit) => withUnit(bounds.map(said).join(' to '), unit);
+export const interval = (bounds, unit) => withUnit(bounds.map(forDisplay).join(' to '), unit);
 
 // Validates digit groups: 1 200 300, 1'200, or the Indian 12,00,000.
 const isGrouped = (/** @type {string} */ text, /** @type {string} */ separator) => {

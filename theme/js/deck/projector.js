@@ -32,12 +32,12 @@ class SpeakerLink {
     });
   }
 
-  get isSilent() {
+  get isUnresponsive() {
     return Boolean(window.name) && this.unanswered >= MAX_UNANSWERED;
   }
 
   get isConnected() {
-    return Boolean(window.name) && !this.hasLeft && !this.isSilent;
+    return Boolean(window.name) && !this.hasLeft && !this.isUnresponsive;
   }
 
   leave() {
@@ -72,7 +72,7 @@ export function showProjector(root, session, isLive) {
 
   function drawProblem() {
     isAlone &&= !speaker.isConnected;
-    const text = session.state.problem || (speaker.isSilent && !isAlone ? LOST : '');
+    const text = session.state.problem || (speaker.isUnresponsive && !isAlone ? LOST : '');
     setText(problem, text);
   }
   session.watch(

@@ -35,16 +35,16 @@ function setUp() {
 
   /** @param {Partial<StoredVotes>} change */
   function save(change) {
-    const trouble = Votes.update(design, change);
+    const saveError = Votes.update(design, change);
     let message = 'Saved in this browser.';
     if (note.value.length >= MAX_NOTE_CHARS)
       message = `Saved. A note is limited to ${count(MAX_NOTE_CHARS, 'character')}.`;
     if (store.expires) message += ` ${lossWarning()}`;
-    if (trouble) message = `${trouble}. Your votes and note will be lost when you leave this page.`;
+    if (saveError) message = `${saveError}. Your votes and note will be lost when you leave this page.`;
     setText(status, message);
     show();
     if (change.second) document.dispatchEvent(new Event('dsr:vote'));
-    return trouble;
+    return saveError;
   }
 
   function show() {
@@ -74,8 +74,8 @@ function setUp() {
     const votes = Votes.read(design);
     if (!votes) return { note: 'There is nothing to save yet. Your note is saved as you type.' };
     // An import takes the newer votes, so unchanged ones keep their date.
-    const trouble = save({ updated: votes.updated });
-    return { subject: 'Your votes and note are', trouble, rescue: 'Copy your note before you leave this page.' };
+    const saveError = save({ updated: votes.updated });
+    return { subject: 'Your votes and note are', saveError, rescue: 'Copy your note before you leave this page.' };
   });
   show();
   addEventListener('storage', show);

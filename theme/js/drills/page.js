@@ -116,7 +116,7 @@ export class DrillPage {
     if (this.draft.text === this.step.starter) return { note: 'Your diagnosis is saved when you commit it.' };
     return {
       subject: this.#text === this.#stored ? 'Your answer is' : 'Your first passing answer is',
-      trouble: this.draft.saveAgain(),
+      saveError: this.draft.saveAgain(),
       rescue: 'Export it before you leave this page.',
       note: this.#isCommitted() ? '' : 'That doesn’t include the diagnosis that you have yet to commit.',
     };

@@ -8,7 +8,7 @@ import * as Records from '../answers/records.js';
 import { button, make } from '../common/make.js';
 import { printedAnswer } from '../common/paper.js';
 import { announce } from '../worksheets/gates.js';
-import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as worksheetToml from '../worksheets/worksheet-toml.js';
 import { Prediction } from './prediction.js';
 import * as PredictionResults from './results.js';
 import * as Verdict from './verdict.js';
@@ -136,7 +136,7 @@ export class WorksheetGuide {
   #record() {
     const { number, design, sheet } = this.worksheet;
     const passed = this.#predictions.every(({ passes }) => passes);
-    const source = sheetToml.toToml(
+    const source = worksheetToml.toToml(
       Designs.formOf(
         design,
         this.#predictions.map(each => each.question),

@@ -20,16 +20,16 @@ interface QuestionResult {
   link: string | null;
 }
 
-interface QuestionFields extends SheetQuestion {
+interface QuestionFields extends WorksheetQuestion {
   el: HTMLFieldSetElement;
   inputs: Record<string, HTMLInputElement>;
 }
 
-interface WorksheetElement extends HTMLElement, SheetForm {
+interface WorksheetElement extends HTMLElement, WorksheetForm {
   number: string;
   form: HTMLFormElement;
   message: HTMLElement;
-  sheet: StoredSheet;
+  sheet: StoredWorksheet;
   data: GuideData;
   /** The questions that this reader's worksheet asks, in order. */
   questions: Map<string, QuestionFields>;

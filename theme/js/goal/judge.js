@@ -67,19 +67,19 @@ export function judge(goal, settings, runs) {
   /** @type {Set<string>} */
   const met = new Set();
   /** @param {GoalCondition} condition */
-  const holds = condition =>
+  const isTrue = condition =>
     condition.value === undefined
       ? met.has(condition.name) === (condition.operator === 'met')
       : COMPARE[condition.operator](values[condition.name], condition.value);
 
   /** @type {GoalResult[]} */
   const results = measured.map(({ target, value, qualifier }) => {
-    if (Number.isNaN(value) || !target.countsWhen.every(holds)) return { state: 'empty', text: '–', qualifier: '' };
+    if (Number.isNaN(value) || !target.countsWhen.every(isTrue)) return { state: 'empty', text: '–', qualifier: '' };
     // A qualified value is only a bound, such as the length of a run in which nothing recovered.
     if (!qualifier && meets(target, value)) met.add(target.id);
     return { state: met.has(target.id) ? 'met' : 'missed', text: formatValue(target, value), qualifier };
   });
   const isWon = met.size === results.length;
-  const feedback = (isWon ? goal.wins : goal.misses).find(({ when }) => when.every(holds))?.text ?? '';
+  const feedback = (isWon ? goal.wins : goal.misses).find(({ when }) => when.every(isTrue))?.text ?? '';
   return { results, isWon, feedback };
 }

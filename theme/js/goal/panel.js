@@ -111,8 +111,9 @@ export class GoalPanel {
   /** A win takes the place of any later settings on the next visit. */
   #saveAgain() {
     const rescue = 'Note down your settings before you leave this page.';
-    if (Goals.read(this.#number)) return { subject: 'Your win is', trouble: Goals.saveWinAgain(this.#number), rescue };
-    return { subject: 'Your settings are', trouble: Goals.saveDraft(this.#number, this.#settings), rescue };
+    if (Goals.read(this.#number))
+      return { subject: 'Your win is', saveError: Goals.saveWinAgain(this.#number), rescue };
+    return { subject: 'Your settings are', saveError: Goals.saveDraft(this.#number, this.#settings), rescue };
   }
 
   /** Saved settings, unless the goal's controls no longer offer them. @param {GoalSettings} [saved] */
@@ -223,7 +224,7 @@ export class GoalPanel {
     const notes = [
       !isOwn && !Goals.read(number) && 'To reach the goal yourself, find different settings that meet every target.',
       Goals.isUnsaved(number)
-        ? `${store.trouble()}, so your result will be lost when you leave this page.`
+        ? `${store.saveError()}, so your result will be lost when you leave this page.`
         : isOwn && lossWarning(),
     ];
     return [

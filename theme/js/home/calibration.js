@@ -5,28 +5,28 @@ import * as Records from '../answers/records.js';
 import { count, make } from '../common/make.js';
 import { pair } from '../common/values.js';
 import { getEngine } from '../engine.js';
-import { spoilers, storedSheet } from '../worksheets/gates.js';
+import { spoilers, storedWorksheet } from '../worksheets/gates.js';
 
 const MAX_UNFOLDED_ROWS = 8;
 /** A worksheet or two says more about the design than about the reader. */
 const MIN_ASSESSED_INTERVALS = 20;
 
-/** Whether the Evaluate page is still holding back every result. @param {Design} design @param {Partial<StoredSheet>} sheet */
-function isWithheld({ number, assessed }, sheet) {
+/** Whether the Evaluate page is still holding back every result. @param {Design} design @param {Partial<StoredWorksheet>} worksheet */
+function isWithheld({ number, assessed }, worksheet) {
   if (Records.hasSeenResults(number)) return false;
-  return spoilers.isClassView() || spoilers.awaitsVerdict(sheet, assessed);
+  return spoilers.isClassView() || spoilers.awaitsVerdict(worksheet, assessed);
 }
 
 /** A design's committed predictions, with null for each whose result is withheld. @param {Design} design */
 export function predictionsOf(design) {
   const { number, questions, truths, waitsFor } = design;
-  const sheet = storedSheet(number);
-  const intervalOf = (/** @type {string} */ id) => sheet.answers?.[id]?.first ?? [];
+  const worksheet = storedWorksheet(number);
+  const intervalOf = (/** @type {string} */ id) => worksheet.answers?.[id]?.first ?? [];
   return questions.flatMap((current, index) => {
     const asked = [current, ...(current.former ?? [])].find(({ id }) => pair(intervalOf(id)));
     if (!asked) return [];
     const { id, scale, fact } = asked;
-    if (spoilers.blockers(sheet, waitsFor[id]).length || isWithheld(design, sheet)) return null;
+    if (spoilers.blockers(worksheet, waitsFor[id]).length || isWithheld(design, worksheet)) return null;
     return { id, position: index + 1, interval: intervalOf(id), scale, value: truths[fact] };
   });
 }

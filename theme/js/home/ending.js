@@ -8,7 +8,7 @@ import { sideOf } from '../common/marking.js';
 import { ENDINGS } from '../paths/endings.js';
 import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
-import { spoilers, storedSheet } from '../worksheets/gates.js';
+import { spoilers, storedWorksheet } from '../worksheets/gates.js';
 import { predictionsOf } from './calibration.js';
 
 /** @param {Design[]} designs */
@@ -41,7 +41,7 @@ function achievements(pages, designs) {
     .flatMap(design => design.steps)
     .filter(({ id, kind }) => kind !== 'predict' && Records.wasSolved(id));
   const drills = pages.filter(page => Records.wasSolved(page.replace('.html', '')));
-  const verdicts = designs.filter(({ number }) => String(storedSheet(number).verdict?.decision ?? '').trim());
+  const verdicts = designs.filter(({ number }) => String(storedWorksheet(number).verdict?.decision ?? '').trim());
   const goals = designs.filter(({ number }) => Goals.read(number));
   const lines = [
     predictionSummary(designs),

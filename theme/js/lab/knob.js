@@ -6,7 +6,12 @@
 // `data-shelf` is `rule` for a parameter in its policy's header, and `front` for one below the result. The others are
 // collapsed.
 import { make } from '../common/make.js';
-import { bare as formatForInput, quantity, read as parseNumber, said as formatForProse } from '../common/typed.js';
+import {
+  bare as formatForInput,
+  quantity,
+  read as parseNumber,
+  forDisplay as formatForProse,
+} from '../common/typed.js';
 
 export const formatNumber = (/** @type {number} */ n) => n.toLocaleString('en-GB', { maximumFractionDigits: 6 });
 const formatWithUnit = (/** @type {number} */ n, /** @type {string} */ unit) => quantity(formatNumber(n), unit);

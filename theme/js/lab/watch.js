@@ -2,9 +2,9 @@
 // series, and clicking one of them seeks to that time.
 import { button, make } from '../common/make.js';
 import { setText } from '../common/set-text.js';
-import { keyLine, wall } from '../common/wall.js';
 import { getEngine } from '../engine.js';
 import { createPlayer } from '../player/player.js';
+import { keyLine, projectorDialog } from './projector-dialog.js';
 
 /** Debounces parameter changes, so that dragging a slider doesn't start a run for every value. */
 const RELOAD_DELAY_MS = 500;
@@ -77,9 +77,9 @@ export class WatchPanel {
     const { lab } = this;
     /** @type {HTMLButtonElement[]} */
     const scenarios = lab.front.scenarioButtons;
-    const title = make('p', { className: 'wall-number' });
-    const outcome = make('p', { className: 'wall-how' });
-    const playerSlot = make('div', { className: 'wall-run' });
+    const title = make('p', { className: 'lab-projector-number' });
+    const outcome = make('p', { className: 'lab-projector-outcome' });
+    const playerSlot = make('div', { className: 'lab-projector-run' });
     const activeIndex = () => scenarios.findIndex(scenario => scenario.getAttribute('aria-pressed') === 'true');
     // The outcome starts hidden so that the audience can predict it.
     let revealed = false;
@@ -94,13 +94,13 @@ export class WatchPanel {
     const next = button('Next', () => navigate(1));
     const view = make(
       'div',
-      { className: 'wall-stage' },
-      make('div', { className: 'wall-head' }, title),
+      { className: 'lab-projector-stage' },
+      make('div', { className: 'lab-projector-head' }, title),
       playerSlot,
       outcome,
       make(
         'p',
-        { className: 'wall-tools' },
+        { className: 'lab-projector-tools' },
         button('Previous', () => navigate(-1)),
         next,
         button('Close', () => dialog.close()),
@@ -120,7 +120,7 @@ export class WatchPanel {
       '=': changeSpeed(1),
       '-': changeSpeed(-1),
     };
-    const dialog = wall(view, { 'aria-label': 'Projector view of the simulation' }, keys, () => {
+    const dialog = projectorDialog(view, { 'aria-label': 'Projector view of the simulation' }, keys, () => {
       this.updateProjector = undefined;
       this.player?.pause();
       this.el.append(this.content);

@@ -26,7 +26,7 @@ const reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
 function saveAgain(id) {
   if (!Wins.read(id))
     return { note: 'A race is saved when you win it. To keep these moves, copy a link to this position.' };
-  return { subject: 'Your win is', trouble: Wins.saveWinAgain(id), rescue: 'Copy a link to this position instead.' };
+  return { subject: 'Your win is', saveError: Wins.saveWinAgain(id), rescue: 'Copy a link to this position instead.' };
 }
 
 export class Player {

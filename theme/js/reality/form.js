@@ -15,7 +15,7 @@ import { mark } from './marking.js';
 /** @param {string} check @param {boolean} isCommitted */
 function storageNote(check, isCommitted) {
   if (store.isUnsaved(Reality.keyOf(check)))
-    return `${store.trouble()}. Your predictions will be lost when you leave this page.`;
+    return `${store.saveError()}. Your predictions will be lost when you leave this page.`;
   const sentences = [
     'Predictions are saved in this browser.',
     !isCommitted && 'You can’t change them once they are checked.',
@@ -71,9 +71,9 @@ function setUp(container) {
   }
 
   function saveAgain() {
-    const trouble = Reality.update(check, {});
+    const saveError = Reality.update(check, {});
     show();
-    return { subject: 'Your predictions are', trouble, rescue: 'Print them before you leave this page.' };
+    return { subject: 'Your predictions are', saveError, rescue: 'Print them before you leave this page.' };
   }
 
   form.addEventListener('input', ({ target }) => {

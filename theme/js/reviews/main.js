@@ -60,7 +60,7 @@ function watchKey(page) {
 function saveAgain(page) {
   if (!Reviews.isStarted(page.number)) return { note: 'There is nothing to save yet. Comments are saved as you type.' };
   const rescue = 'Copy or export it before you leave this page.';
-  return { subject: 'Your review is', trouble: page.save(() => {}), rescue };
+  return { subject: 'Your review is', saveError: page.save(() => {}), rescue };
 }
 
 /** @param {Element} paper @param {string} number */

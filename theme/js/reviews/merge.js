@@ -12,11 +12,11 @@ const continues = (history, other) =>
 const wasEditedFrom = (comment, other) => other.edits.length > 0 && continues(comment.edits, other.edits);
 
 /** A tick stands, unless the other version saw it and removed it. @param {ReviewComment} comment @param {ReviewComment} other */
-const tickStands = (comment, other) => comment.blocks && (other.blocks || !continues(other.toggles, comment.toggles));
+const keepsTick = (comment, other) => comment.blocks && (other.blocks || !continues(other.toggles, comment.toggles));
 
 /** @param {ReviewComment} ours @param {ReviewComment} theirs */
 function ofTwoDrafts(ours, theirs) {
-  const blocks = tickStands(ours, theirs) || tickStands(theirs, ours);
+  const blocks = keepsTick(ours, theirs) || keepsTick(theirs, ours);
   if (wasEditedFrom(theirs, ours)) return { ...theirs, blocks };
   return ours.text === theirs.text || wasEditedFrom(ours, theirs) ? { ...ours, blocks } : undefined;
 }
@@ -24,7 +24,7 @@ function ofTwoDrafts(ours, theirs) {
 /** A submitted comment never changes, so it can't take on a draft's new text or tick. @param {ReviewComment} submitted @param {ReviewComment} draft */
 function ofSubmittedAndDraft(submitted, draft) {
   const hasText = submitted.text === draft.text || wasEditedFrom(submitted, draft);
-  const hasTick = submitted.blocks || !tickStands(draft, submitted);
+  const hasTick = submitted.blocks || !keepsTick(draft, submitted);
   return hasText && hasTick && !isDeleted(draft) ? submitted : undefined;
 }
 
@@ -44,7 +44,7 @@ function survivor(ours, theirs) {
 }
 
 /** @param {ReviewComment} ours @param {ReviewComment} theirs @returns {ReviewComment | undefined} */
-function joined(ours, theirs) {
+function merged(ours, theirs) {
   const kept = survivor(ours, theirs);
   const edits = [...new Set([...ours.edits, ...theirs.edits])];
   const toggles = [...new Set([...ours.toggles, ...theirs.toggles])];
@@ -57,7 +57,7 @@ function joined(ours, theirs) {
  * @param {ReviewComment[]} comments @param {ReviewComment} comment
  */
 function withComment(comments, comment) {
-  const joins = comments.map(own => joined(own, comment));
+  const joins = comments.map(own => merged(own, comment));
   if (joins.some((join, index) => JSON.stringify(join) === JSON.stringify(comments[index]))) return comments;
   const first = joins.find(Boolean);
   if (first) return comments.map((own, index) => (joins[index] === first ? first : own));

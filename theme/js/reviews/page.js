@@ -75,12 +75,12 @@ export class ReviewPage {
     const { review } = this;
     change(review);
     Recent.touch(`reviews/${this.number}`);
-    const trouble = Reviews.write(this.number, review);
-    const warning = trouble ? `${trouble}. Copy or export your comments before you leave this page.` : '';
+    const saveError = Reviews.write(this.number, review);
+    const warning = saveError ? `${saveError}. Copy or export your comments before you leave this page.` : '';
     setText(this.storageWarning, warning);
-    setText(this.lossNote, trouble ? '' : lossWarning('use “Export or import” below to keep your review'));
+    setText(this.lossNote, saveError ? '' : lossWarning('use “Export or import” below to keep your review'));
     this.updatePrintout();
-    return trouble;
+    return saveError;
   }
 
   updatePrintout() {

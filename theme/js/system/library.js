@@ -80,7 +80,7 @@ export class SystemLibrary {
     const text = this.textOf(key);
     if (!SystemLibrary.isStorageKey(key)) return text;
     // Retrying a failed save also brings back its warning.
-    if (this.deleted.delete(key) || store.trouble()) this.save(text, key);
+    if (this.deleted.delete(key) || store.saveError()) this.save(text, key);
     store.set(SystemLibrary.#LAST_OPENED, key);
     return text;
   }

@@ -275,11 +275,12 @@ export class SystemEditor extends HTMLElement {
       else if (SystemLibrary.isStorageKey(this.#key)) this.#library.save(this.text, this.#key);
     });
     const subject = 'Your description is';
-    if (failure) return { subject, trouble: capitalise(failure), rescue: 'Copy its text before you leave this page.' };
+    if (failure)
+      return { subject, saveError: capitalise(failure), rescue: 'Copy its text before you leave this page.' };
     if (!SystemLibrary.isStorageKey(this.#key))
       return { note: 'There is nothing to save until you edit this example.' };
-    const trouble = store.isUnsaved(this.#key) ? store.trouble() : null;
-    return { subject, trouble, rescue: 'Save it as a file before you leave this page.' };
+    const saveError = store.isUnsaved(this.#key) ? store.saveError() : null;
+    return { subject, saveError, rescue: 'Save it as a file before you leave this page.' };
   }
 
   #saveEdit() {

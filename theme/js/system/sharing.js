@@ -34,7 +34,7 @@ export class SystemSharing {
       if (text === null) return;
       await this.#editor.openText(text, 'Opened the description in the link. Your other descriptions are unchanged.');
       // Otherwise a reload would return to the link's version after the reader has edited it.
-      if (!store.trouble()) history.replaceState(null, '', location.href.split('#')[0]);
+      if (!store.saveError()) history.replaceState(null, '', location.href.split('#')[0]);
     } catch (error) {
       this.#status.showError('Could not open the link', error);
     }

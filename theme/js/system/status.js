@@ -4,7 +4,7 @@ import { withCode } from '../common/code-spans.js';
 import { make } from '../common/make.js';
 
 export class SystemStatusLine {
-  element = make('p', { className: 'own-said', role: 'status' });
+  element = make('p', { className: 'own-status', role: 'status' });
 
   /** @param {...(Node | string)} content */
   show(...content) {

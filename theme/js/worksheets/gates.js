@@ -5,21 +5,21 @@ import { date, pair } from '../common/values.js';
 const SCHEMA = 1;
 const VIEW_KEY = 'dsr.worksheet-view';
 
-/** Empty if it is missing or damaged. @param {string} number @returns {Partial<StoredSheet>} */
-export function storedSheet(number) {
+/** Empty if it is missing or damaged. @param {string} number @returns {Partial<StoredWorksheet>} */
+export function storedWorksheet(number) {
   try {
-    const sheet = JSON.parse(store.get('dsr.worksheet.' + number) ?? '');
-    return sheet.schema === SCHEMA ? sheet : {};
+    const worksheet = JSON.parse(store.get('dsr.worksheet.' + number) ?? '');
+    return worksheet.schema === SCHEMA ? worksheet : {};
   } catch {
     return {};
   }
 }
 /** @param {string} number */
-export const isCommitted = number => date(storedSheet(number).committed) !== null;
-/** The first answers of a committed sheet, {committed, answers: {ID: [low, high]}}; null without a commit. @param {string} number */
+export const isCommitted = number => date(storedWorksheet(number).committed) !== null;
+/** The first answers of a committed worksheet, {committed, answers: {ID: [low, high]}}; null without a commit. @param {string} number */
 export function frozen(number) {
   if (!isCommitted(number)) return null;
-  const { committed, answers } = storedSheet(number);
+  const { committed, answers } = storedWorksheet(number);
   const firsts = Object.entries(answers !== null && typeof answers === 'object' ? answers : {}).filter(([, answer]) =>
     pair(answer?.first),
   );
@@ -31,7 +31,7 @@ export const spoilers = {
   blockers: ({ answers }, waitsFor = []) => waitsFor.filter(id => answers?.[id] && !pair(answers[id].first)),
   awaitsVerdict: ({ committed, verdict }, assessed) =>
     assessed && !(committed && [verdict?.decision, verdict?.reverses_when].every(text => String(text ?? '').trim())),
-  areUnlocked: (number, assessed) => isCommitted(number) && !spoilers.awaitsVerdict(storedSheet(number), assessed),
+  areUnlocked: (number, assessed) => isCommitted(number) && !spoilers.awaitsVerdict(storedWorksheet(number), assessed),
   isClassView: () => store.get(VIEW_KEY) === 'class',
   setView: view => store.set(VIEW_KEY, view),
 };

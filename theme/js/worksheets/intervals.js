@@ -1,5 +1,5 @@
 // The limits on a prediction's interval, as in `judge::worksheet::Interval::check`, and the fixes that take one click.
-import { bare, said } from '../common/typed.js';
+import { bare, forDisplay } from '../common/typed.js';
 
 const ROUNDING = 1e-9;
 const WIDEST_FROM_ZERO = 5;
@@ -16,13 +16,13 @@ export function brokenLimit([low, high], { scale }) {
   const share = scale === 'share';
   if (share && Math.min(low, high) < 0) return 'a percentage cannot be negative.';
   if (!share && Math.min(low, high) < 0) return 'a value cannot be negative.';
-  if (low > high) return `the low value (${said(low)}) is greater than the high value (${said(high)}).`;
+  if (low > high) return `the low value (${forDisplay(low)}) is greater than the high value (${forDisplay(high)}).`;
   if (share && high > 100) return 'a percentage cannot exceed 100%.';
   if (share && high - low > 40 + ROUNDING)
-    return `this interval is ${said(high - low)} percentage points wide, and the limit is 40. Narrow it to a prediction that could be wrong.`;
+    return `this interval is ${forDisplay(high - low)} percentage points wide, and the limit is 40. Narrow it to a prediction that could be wrong.`;
   if (!share && low === 0) return high > WIDEST_FROM_ZERO ? `an ${FROM_ZERO}` : null;
   if (!share && high / low > 10 + ROUNDING)
-    return `the high value is ${said(Number((high / low).toPrecision(3)))}× the low value, and the limit is 10×. Narrow the interval to a prediction that could be wrong.`;
+    return `the high value is ${forDisplay(Number((high / low).toPrecision(3)))}× the low value, and the limit is 10×. Narrow the interval to a prediction that could be wrong.`;
   return null;
 }
 

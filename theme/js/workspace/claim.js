@@ -13,7 +13,7 @@ import * as Simulator from './simulator.js';
 /** @param {ClaimStep} step @param {CommittedClaim} committed */
 function resultOf({ claim, rivals }, { interval, value, text, unit }) {
   const { side, detail } = claimOutcome(Number(value), text, interval);
-  const result = detail === null ? text : `${text} (${typed.withUnit(typed.said(detail), unit)})`;
+  const result = detail === null ? text : `${text} (${typed.withUnit(typed.forDisplay(detail), unit)})`;
   const outcome = `Your answer gets ${result}, which is ${side} your interval of ${typed.interval(interval, unit)}.`;
   const results = rivals.flatMap(rival => [make('dt', {}, rival.name), make('dd', {}, rival.claim.text)]);
   return make(

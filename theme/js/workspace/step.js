@@ -193,11 +193,11 @@ export class CodingStep {
     const { step, draft } = this;
     // Storing an untouched starter would mark the design as started.
     const isUntouched = draft.text === step.starter && !Records.read(Records.keyOf('draft', step.id));
-    if (isUntouched && !store.trouble())
+    if (isUntouched && !store.saveError())
       return { note: 'There is nothing to save yet. Your code is saved as you type.' };
     return {
       subject: 'Your code is',
-      trouble: isUntouched ? store.trouble() : draft.saveAgain(),
+      saveError: isUntouched ? store.saveError() : draft.saveAgain(),
       rescue: 'Download it before you leave this page.',
       note: Status.isClaimDue(step) ? 'Your claim is saved when you commit it.' : '',
     };

@@ -21,9 +21,9 @@ export const shape = (isRetry, x, y, size) => (isRetry ? square(x, y, size * 0.8
  */
 export function drawMarks(run, layout, time) {
   const { width, isNarrow, left, worker, top, middle, bottom, tray, gate, slot } = layout;
-  const layers = new Layers(['trail', 'gone', 'retry', 'first', 'tick', 'cross']);
-  /** The x coordinates of the queued attempts. @type {{gone: number[], waiting: number[]}} */
-  const queued = { gone: [], waiting: [] };
+  const layers = new Layers(['trail', 'timed-out', 'retry', 'first', 'tick', 'cross']);
+  /** The x coordinates of the queued attempts. @type {{timedOut: number[], waiting: number[]}} */
+  const queued = { timedOut: [], waiting: [] };
   const seen = { backingOff: 0, rejected: 0, useful: 0, wasted: 0 };
   const small = isNarrow ? 5.5 : 7.5;
   let served = 0;
@@ -32,9 +32,10 @@ export function drawMarks(run, layout, time) {
 
   run.attempts.forEach((attempt, number) => {
     const { place, isRetry, isRejected, decided, sent, started, finished, timedOut } = attempt;
-    const isGone = time >= timedOut;
+    const hasTimedOut = time >= timedOut;
     /** @type {(x: number, y: number, size: number) => void} */
-    const mark = (x, y, size) => layers.add(isGone ? 'gone' : isRetry ? 'retry' : 'first', shape(isRetry, x, y, size));
+    const mark = (x, y, size) =>
+      layers.add(hasTimedOut ? 'timed-out' : isRetry ? 'retry' : 'first', shape(isRetry, x, y, size));
     // Multiples of the golden ratio spread the marks evenly, and give the same picture every time.
     const scatter = ((number * 0.618) % 1) - 0.5;
 
@@ -66,14 +67,14 @@ export function drawMarks(run, layout, time) {
     } else if (time < started) {
       const { x, y, size } = slot(place - served, place);
       mark(x, y, size);
-      queued[isGone ? 'gone' : 'waiting'].push(x);
+      queued[hasTimedOut ? 'timedOut' : 'waiting'].push(x);
     } else if (time < finished) {
       mark(worker, middle, 17);
     } else if (time < finished + EXIT) {
       const [x, y] = [worker + 25 + ((time - finished) / EXIT) * (width - worker - 31), middle + scatter * 22];
-      if (isGone) mark(x, y, small);
+      if (hasTimedOut) mark(x, y, small);
       else layers.add('tick', tick(x, y));
-      seen[isGone ? 'wasted' : 'useful']++;
+      seen[hasTimedOut ? 'wasted' : 'useful']++;
     }
   });
   return { body: String(layers), ...queued, ...seen };

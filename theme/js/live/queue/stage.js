@@ -16,7 +16,7 @@ const limitLabelEnd = (/** @type {number} */ gate) => Math.max(gate + 4, widthOf
 
 /** The callers, the lane and its limits. @param {QueueRun} run @param {Layout} layout @param {Marks} marks */
 function drawQueue(run, { isNarrow, left, worker, line, top, middle, bottom, gate, lane }, marks) {
-  const back = Math.min(line, ...marks.gone, ...marks.waiting) - 6;
+  const back = Math.min(line, ...marks.timedOut, ...marks.waiting) - 6;
   let body = path(`M${isNarrow ? left : left - 14} ${round(middle)}H${round(line)}`, 'axis');
   body += path(box(line, middle - lane / 2 - 4, worker - 18 - line, lane + 8), 'lane');
   if (back < line - 8) body += path(box(back, top, line - back, bottom - top), 'overflow');
@@ -53,11 +53,11 @@ function drawWorker({ stall }, { width, isNarrow, worker, middle }, { useful, wa
  * The feedback loop, from where attempts time out back to the callers. It thickens with the rate of retries.
  * @param {QueueRun} run @param {Layout} layout @param {Marks} marks @param {number} time
  */
-function drawLoop(run, { isNarrow, left, line, top, middle }, { gone }, time) {
+function drawLoop(run, { isNarrow, left, line, top, middle }, { timedOut }, time) {
   const retries = rateOf(run, ({ isRetry, decided }) => (isRetry ? decided : Infinity), time - 4, time);
-  if (retries < 0.1 * run.capacity || !gone.length) return '';
+  if (retries < 0.1 * run.capacity || !timedOut.length) return '';
   const [to, tip] = isNarrow ? [left + 3, top + 10] : [(left - 14) / 2, middle - 19];
-  const from = clamp(Math.min(...gone), left + 34, line - 14);
+  const from = clamp(Math.min(...timedOut), left + 34, line - 14);
   const thickness = round(Math.min(4.5, 1 + (2 * retries) / run.capacity));
   return (
     `<path d="M${round(from)} ${top}q0-8-8-8H${to + 8}q-8 0-8 8V${round(tip - 7)}" class="loop" stroke-width="${thickness}"/>` +
@@ -67,22 +67,22 @@ function drawLoop(run, { isNarrow, left, line, top, middle }, { gone }, time) {
 }
 
 /** Names the two parts of a backlog, and what is in the tray. @param {Layout} layout @param {Marks} marks */
-function drawLabels(layout, { gone, waiting, backingOff, rejected }) {
+function drawLabels(layout, { timedOut, waiting, backingOff, rejected }) {
   const { width, isNarrow, left, worker, bottom, tray, gate } = layout;
   const centreOf = (/** @type {number[]} */ xs) => (Math.min(...xs) + Math.max(...xs)) / 2;
   const bracket = (/** @type {number[]} */ xs) =>
     path(`M${round(Math.min(...xs) - 3)} ${round(bottom + 2)}v4H${round(Math.max(...xs) + 3)}v-4`, 'bracket');
   let body = '';
-  if (gone.length >= LABELLED_GROUP) {
-    const [goneWords, waitingWords] = [isNarrow ? 'Callers gone' : 'Callers have gone', 'Still waiting'];
-    const [goneWidth, waitingWidth] = [goneWords, waitingWords].map(widthOf);
+  if (timedOut.length >= LABELLED_GROUP) {
+    const [timedOutWords, waitingWords] = [isNarrow ? 'Callers gone' : 'Callers have gone', 'Still waiting'];
+    const [timedOutWidth, waitingWidth] = [timedOutWords, waitingWords].map(widthOf);
     // The queue limit's label takes the place of the second.
     const hasWaiting = waiting.length >= LABELLED_GROUP && gate === null;
     const earliest = gate === null ? (hasWaiting ? waitingWidth + 6 : 0) : limitLabelEnd(gate) + 8;
-    const goneX = clamp(centreOf(gone) - goneWidth / 2, earliest, worker - 8 - goneWidth);
-    body += bracket(gone) + text(goneX, bottom + 19, goneWords, 'ink');
+    const timedOutX = clamp(centreOf(timedOut) - timedOutWidth / 2, earliest, worker - 8 - timedOutWidth);
+    body += bracket(timedOut) + text(timedOutX, bottom + 19, timedOutWords, 'ink');
     if (hasWaiting) {
-      const waitingX = clamp(centreOf(waiting) - waitingWidth / 2, 0, goneX - waitingWidth - 6);
+      const waitingX = clamp(centreOf(waiting) - waitingWidth / 2, 0, timedOutX - waitingWidth - 6);
       body += bracket(waiting) + text(waitingX, bottom + 19, waitingWords, 'ink');
     }
   }

@@ -39,7 +39,7 @@ export function systemDrawing(data, times) {
       const placeOf = (/** @type {SystemPart} */ part) =>
         part[arrangement].map((at, index) => (index % 2 ? at : at * stretch));
       const frame = Frame.at(recordingOf(run), time);
-      const shown = parts.filter(part => part[arrangement].length && frame.holds(part.when));
+      const shown = parts.filter(part => part[arrangement].length && frame.satisfies(part.when));
       const partitions = shown.filter(({ kind }) => kind === 'partition').map(placeOf);
       /** @type {SystemStage} */
       const stage = { frame, tankScales, arrangement, stretch, seconds: clock.secondsTo(time), partitions };

@@ -39,14 +39,14 @@ export class Frame {
   }
 
   /** Whether a condition such as `cut !promoted` is true. */
-  holds(condition = '') {
+  satisfies(condition = '') {
     const terms = condition.match(/\S+/g) ?? [];
     return terms.every(term => term.startsWith('!') === (this.value(term.replace(/^!+/, '')) === 0));
   }
 
   /** @param {SystemText} text @returns {Label} */
   label(text) {
-    const phrase = typeof text === 'string' ? { text, tone: undefined } : text.find(({ when }) => this.holds(when));
+    const phrase = typeof text === 'string' ? { text, tone: undefined } : text.find(({ when }) => this.satisfies(when));
     const words = phrase?.text.replace(/\{(.*?)\}/g, (_, name) => formatted(this.value(name))) ?? '';
     return { words, tone: phrase?.tone };
   }

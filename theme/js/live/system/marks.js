@@ -7,7 +7,7 @@ import { Layers, clamp, cross, square, tick } from '../svg.js';
 const MARKS = {
   request: (layers, x, y, size) => layers.add('first', shape(false, x, y, size)),
   retry: (layers, x, y, size) => layers.add('retry', shape(true, x, y, size)),
-  'timed-out': (layers, x, y, size) => layers.add('gone', shape(false, x, y, size)),
+  'timed-out': (layers, x, y, size) => layers.add('timed-out', shape(false, x, y, size)),
   success: (layers, x, y) => layers.add('tick', tick(x, y)),
   failure: (layers, x, y, size) => layers.add('cross', cross(x, y, 0.75 * size)),
   stored: (layers, x, y, size) => addMachine(layers, 'healthy', x, y, size),
@@ -27,7 +27,7 @@ export const countFor = amount => amount && Math.max(1, Math.round(amount));
 
 export class Marks extends Layers {
   constructor() {
-    super([...GRID_LAYERS, 'vacant', 'gone', 'retry', 'tick', 'cross']);
+    super([...GRID_LAYERS, 'vacant', 'timed-out', 'retry', 'tick', 'cross']);
   }
 
   /** @param {SystemMark} mark @param {number} x @param {number} y @param {number} size */

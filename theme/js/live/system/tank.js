@@ -16,7 +16,7 @@ export function scalesOf(parts, frames) {
     parts.filter(({ kind }) => kind === 'tank')
   )) {
     const amounts = frames
-      .filter(frame => frame.holds(when))
+      .filter(frame => frame.satisfies(when))
       .flatMap(frame => [frame.total(layers), frame.value(limit.value)]);
     scales.set(limit.value, Math.max(scales.get(limit.value) ?? 0, ...amounts));
   }

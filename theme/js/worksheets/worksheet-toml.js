@@ -10,10 +10,10 @@ export const VERDICT = ['strongest', 'weakest', 'swap', 'decision', 'reverses_wh
 const AS_TYPED = /^answer = \[\] # as typed: (\[.*\])$/gm;
 const COMMITTED = /^# Committed (\S+)$/m;
 
-/** A percentage is at most 100, so 99.999 is unambiguous. @param {string} text @param {SheetQuestion} question */
+/** A percentage is at most 100, so 99.999 is unambiguous. @param {string} text @param {WorksheetQuestion} question */
 export const parseEnd = (text, { unit, scale }) => typed.read(text, unit, scale === 'share' ? 100 : Infinity);
 
-/** Empty unless both ends are numbers. @param {SheetAnswer} answer @param {SheetQuestion} question */
+/** Empty unless both ends are numbers. @param {WorksheetAnswer} answer @param {WorksheetQuestion} question */
 export function intervalOf(answer, question) {
   const ends = [answer.low, answer.high].map(text => parseEnd(text, question).value);
   return ends.every(end => end !== undefined) ? ends : [];
@@ -28,7 +28,7 @@ export function rank(answer) {
 /**
  * A blank worksheet. Of a question and those that it replaced, it asks the one with the fullest answer. Once any
  * answer is started, the former questions that `answerOf` knows stay even if they are blank.
- * @param {SheetForm} form @param {(id: string) => unknown} [answerOf] @returns {StoredSheet}
+ * @param {WorksheetForm} form @param {(id: string) => unknown} [answerOf] @returns {StoredWorksheet}
  */
 export function blank({ design, places }, answerOf = () => null) {
   const versions = places.map(place => [...place.keys()]);
@@ -49,10 +49,10 @@ export function blank({ design, places }, answerOf = () => null) {
   };
 }
 
-/** @param {StoredSheet} sheet */
-export const isComplete = sheet => Object.values(sheet.answers).every(answer => answer.first.length === 2);
+/** @param {StoredWorksheet} worksheet */
+export const isComplete = worksheet => Object.values(worksheet.answers).every(answer => answer.first.length === 2);
 
-/** Validates a stored worksheet. Returns null for anything else. @param {SheetForm} form @param {string} json */
+/** Validates a stored worksheet. Returns null for anything else. @param {WorksheetForm} form @param {string} json */
 export function fromJson(form, json) {
   /** @type {any} */
   let raw;
@@ -64,24 +64,24 @@ export function fromJson(form, json) {
   if (raw?.schema !== SCHEMA || raw.design !== form.design) return null;
   const answerOf = (/** @type {string} */ id) => (Object.hasOwn(raw.answers ?? {}, id) ? raw.answers[id] : null);
   const asText = (/** @type {unknown} */ value) => (typeof value === 'string' ? value : '');
-  const sheet = blank(form, answerOf);
-  for (const [id, answer] of Object.entries(sheet.answers)) {
+  const worksheet = blank(form, answerOf);
+  for (const [id, answer] of Object.entries(worksheet.answers)) {
     const given = answerOf(id);
     for (const field of FIELDS) answer[field] = asText(given?.[field]);
     answer.first = pair(given?.first) ? given.first : [];
   }
-  for (const key of VERDICT) sheet.verdict[key] = asText(raw.verdict?.[key]);
-  sheet.updated = date(raw.updated);
-  if (isComplete(sheet)) sheet.committed = date(raw.committed) ?? sheet.updated ?? new Date().toISOString();
-  return sheet;
+  for (const key of VERDICT) worksheet.verdict[key] = asText(raw.verdict?.[key]);
+  worksheet.updated = date(raw.updated);
+  if (isComplete(worksheet)) worksheet.committed = date(raw.committed) ?? worksheet.updated ?? new Date().toISOString();
+  return worksheet;
 }
 
-/** @param {SheetForm} form @param {StoredSheet} sheet */
-export function toToml(form, sheet) {
+/** @param {WorksheetForm} form @param {StoredWorksheet} worksheet */
+export function toToml(form, worksheet) {
   const list = (/** @type {unknown[]} */ values) => `[${values.join(', ')}]`;
   const lines = [`design = ${quoted(form.design)}`, `schema = ${SCHEMA}`, ''];
   for (const [id, question] of form.places.flatMap(place => [...place])) {
-    const answer = sheet.answers[id];
+    const answer = worksheet.answers[id];
     if (!answer) continue;
     const interval = intervalOf(answer, question);
     const unfinished = !interval.length && (answer.low.trim() || answer.high.trim());
@@ -96,12 +96,12 @@ export function toToml(form, sheet) {
       '',
     );
   }
-  lines.push('[verdict]', ...VERDICT.map(key => `${key} = ${quoted(sheet.verdict[key])}`), '');
-  if (sheet.committed) lines.push(`# Committed ${sheet.committed}`, '');
+  lines.push('[verdict]', ...VERDICT.map(key => `${key} = ${quoted(worksheet.verdict[key])}`), '');
+  if (worksheet.committed) lines.push(`# Committed ${worksheet.committed}`, '');
   return lines.join('\n');
 }
 
-/** @param {SheetForm} form @param {Map<string, unknown>} values */
+/** @param {WorksheetForm} form @param {Map<string, unknown>} values */
 function checkKeys(form, values) {
   const [design, schema] = [values.get('design'), values.get('schema')];
   if (design === undefined) throw new Error('it does not specify a design');
@@ -120,7 +120,7 @@ function checkKeys(form, values) {
 
 /**
  * Parses worksheet.toml, keeping the first commits of `current`. Throws an error that says what is wrong.
- * @param {SheetForm} form @param {string} toml @param {StoredSheet} current
+ * @param {WorksheetForm} form @param {string} toml @param {StoredWorksheet} current
  */
 export function fromToml(form, toml, current) {
   /** @type {Map<string, string | number | string[]>} */
@@ -142,7 +142,7 @@ export function fromToml(form, toml, current) {
   };
   const committed = (/** @type {string} */ id) => (pair(current.answers[id]?.first) ? current.answers[id] : null);
   const ids = new Set([...values.keys()].filter(key => key.startsWith('answers.')).map(key => key.split('.')[1]));
-  const sheet = blank(
+  const worksheet = blank(
     form,
     id =>
       committed(id) ??
@@ -152,7 +152,7 @@ export function fromToml(form, toml, current) {
       }),
   );
   const notes = new Set();
-  for (const [id, answer] of Object.entries(sheet.answers)) {
+  for (const [id, answer] of Object.entries(worksheet.answers)) {
     if (!ids.has(id)) {
       Object.assign(answer, committed(id));
       continue;
@@ -166,11 +166,11 @@ export function fromToml(form, toml, current) {
     answer.first = committed(id)?.first ?? first;
     if (answer.first.join() !== first.join()) notes.add('Your first commit on this page is unchanged.');
   }
-  for (const key of VERDICT) sheet.verdict[key] = text(`verdict.${key}`);
-  if (isComplete(sheet)) {
-    sheet.committed = current.committed ?? date(COMMITTED.exec(toml)?.[1]) ?? new Date().toISOString();
+  for (const key of VERDICT) worksheet.verdict[key] = text(`verdict.${key}`);
+  if (isComplete(worksheet)) {
+    worksheet.committed = current.committed ?? date(COMMITTED.exec(toml)?.[1]) ?? new Date().toISOString();
   }
-  const skipped = [...ids].filter(id => !(id in sheet.answers));
+  const skipped = [...ids].filter(id => !(id in worksheet.answers));
   if (skipped.length) notes.add(`Skipped questions that are not on this worksheet: ${skipped.join(', ')}.`);
-  return { sheet, notes: [...notes], skipped };
+  return { worksheet, notes: [...notes], skipped };
 }

@@ -1,5 +1,5 @@
 // The projector view: a full-screen dialog for a keyboard or clicker. It shows lab runs.
-import { make } from './make.js';
+import { make } from '../common/make.js';
 
 /**
  * Creates the dialog. `show()` opens it; Escape or leaving full screen closes it.
@@ -8,11 +8,11 @@ import { make } from './make.js';
  * @param {Record<string, () => void>} keys Handlers by key, with letters in lower case.
  * @param {() => void} onClose
  */
-export function wall(stage, label, keys, onClose) {
+export function projectorDialog(stage, label, keys, onClose) {
   /** @type {HTMLElement | null} */
   let opener = null;
   const restoreFocus = () => opener?.focus();
-  const dialog = make('dialog', { className: 'wall', ...label }, stage);
+  const dialog = make('dialog', { className: 'lab-projector', ...label }, stage);
   document.body.append(dialog);
   dialog.addEventListener('fullscreenchange', () => {
     if (!document.fullscreenElement && dialog.open) dialog.close();
@@ -63,7 +63,7 @@ export function wall(stage, label, keys, onClose) {
 export const keyLine = keys =>
   make(
     'p',
-    { className: 'wall-keys' },
+    { className: 'lab-projector-keys' },
     'Keys: ',
     ...keys.flatMap(([key, action], i) => [
       i ? ' · ' : '',
