@@ -1,9 +1,11 @@
 // Reads the files of an export into a `Merge`.
 import * as files from '../common/files.js';
 import { count } from '../common/make.js';
+import { hasThreePartClaim } from '../common/migrate.js';
 import { store } from '../common/store.js';
+import { withPlainBlanks } from '../common/toml.js';
 import { date, pair } from '../common/values.js';
-import * as sheetToml from '../worksheets/sheet-toml.js';
+import * as worksheetToml from '../worksheets/worksheet-toml.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import { FILES, stemPattern } from './kinds.js';
@@ -16,7 +18,7 @@ const RUST_RACES = 'exercises/races/';
 
 /** @param {string} text */
 function parseRecord(text) {
-  const table = dsr.archive.toml.parse(files.withPlainBlanks(text));
+  const table = dsr.archive.toml.parse(withPlainBlanks(text));
   if (table.schema === 1) return /** @type {RecordFile} */ (table);
   if (!['number', 'undefined'].includes(typeof table.schema))
     throw new Error('its schema must be a number without quotation marks, as in schema = 1');
@@ -50,14 +52,14 @@ class Reader {
   worksheet(design, toml, history) {
     // As in the terminal, the progress file's first commits override those in the worksheet.
     const { first, committed } = this.progress.designs?.[design.folder] ?? {};
-    const recorded = sheetToml.blank(design.form, id => ({ first: first?.[id] }));
+    const recorded = worksheetToml.blank(design.form, id => ({ first: first?.[id] }));
     recorded.committed = date(committed);
     for (const [id, answer] of Object.entries(recorded.answers)) if (pair(first?.[id])) answer.first = first[id];
-    const { sheet, skipped } = sheetToml.fromToml(design.form, toml, recorded);
+    const { worksheet, skipped } = worksheetToml.fromToml(design.form, toml, recorded);
     if (skipped.length) {
       this.merge.notes.push(`Skipped questions that are not on worksheet ${design.number}: ${Merge.listOf(skipped)}.`);
     }
-    this.merge.worksheet(design, sheet, Revisions.endingWith(history, toml));
+    this.merge.worksheet(design, worksheet, Revisions.endingWith(history, toml));
   }
 
   /** @param {ExerciseStep} step @param {Map<string, string[]> | undefined} histories @param {unknown} claim */
@@ -72,7 +74,7 @@ class Reader {
     });
     // A worksheet that was reset is not exported, but its first commit still counts.
     if (kind === 'predict' && !text) this.worksheet(design, `design = "${design.folder}"\nschema = 1\n`, []);
-    if (text && step.claim && /^pub fn claim\(/m.test(text) && !Designs.isStarter(step, text)) this.oldClaims.push(id);
+    if (text && step.claim && hasThreePartClaim(text) && !Designs.isStarter(step, text)) this.oldClaims.push(id);
 
     const record = Records.validStep({
       progress: this.progress.steps?.[`${design.folder}/${kind}`],
@@ -138,8 +140,9 @@ class Reader {
     const lines = [imported.size ? `Imported: ${Merge.listOf(imported)}.` : 'Nothing new was imported.', ...notes];
     if (this.oldClaims.length) {
       lines.push(
-        `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. These answers still count. To run ` +
-          'one here, delete its “claim” function and the imports that only it uses, then commit the new claim.',
+        `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. Their text and recorded progress are kept, ` +
+          'but they no longer compile, here or in a terminal. Before you run or submit one, press “Reset” in its step, and ' +
+          'copy your settings or policy from “Other versions” into the starter, without the three-part claim.',
       );
     }
     if (this.remaining.size) {

@@ -1,5 +1,6 @@
 // Notices about where the reader's work is kept: an offer to import it from another path, and a warning in Moodle.
 import { button, count, make } from '../common/make.js';
+import { wasCopiedOnFirstVisit } from '../common/migrate.js';
 import { store } from '../common/store.js';
 import { parseStored } from '../common/values.js';
 import { progress } from '../progress.js';
@@ -22,13 +23,10 @@ function readable(path) {
   }
 }
 
-/**
- * The other books on this site that have work. A higher number, such as Moodle's latest revision, comes first.
- * The root is left out: releases up to 0.9.0 wrote its keys from any path, and a first visit has already copied them.
- */
+/** The other books on this site that have work. A higher number, such as Moodle's latest revision, comes first. */
 export const otherBooks = () =>
   [...store.otherBooks()]
-    .filter(([path]) => path !== '/')
+    .filter(([path]) => !wasCopiedOnFirstVisit(path))
     .sort(([a], [b]) => b.localeCompare(a, 'en', { numeric: true }))
     .map(([path, saved]) => ({ path, saved, label: readable(path) }));
 
@@ -70,15 +68,15 @@ export async function importFrom({ path, label }) {
   const lines = await Backup.restore(store.otherBooks().get(path) ?? {}, `the book at ${label}`);
   progress.show();
   document.dispatchEvent(new Event('dsr:import'));
-  const trouble = store.trouble();
-  if (!trouble) {
+  const saveError = store.saveError();
+  if (!saveError) {
     if (!lines.some(line => line.startsWith('Not imported'))) decline([{ path }]);
     return lines;
   }
   const warning = make(
     'span',
     {},
-    `${trouble}, so some of the work from the book at ${label} could not be saved here. The original is unchanged, ` +
+    `${saveError}, so some of the work from the book at ${label} could not be saved here. The original is unchanged, ` +
       'and you can import it again on the page ',
     yourData(),
     '.',

@@ -1,6 +1,7 @@
 // Wraps localStorage, and falls back to memory if a write fails. docs/stored-formats.md lists the keys.
+import { copyUnprefixedKeys } from './migrate.js';
 
-const SHEET = /^dsr\.worksheet\.\d\d$/;
+const WORKSHEET = /^dsr\.worksheet\.\d\d$/;
 // The kinds that answers/kinds.js marks as work. That table is too large for every page to load, so a test compares them.
 const WORK = /^dsr\.(worksheet\.\d\d$|solved$|(draft|version|step|debate|goal|review|reality|race|system)\.)/;
 const CLEARED_AT = 'dsr.forgotten'; // Tells other file:// pages when all data was deleted.
@@ -26,29 +27,14 @@ const ownKey = name =>
       ? `dsr.${name.slice(prefix.length)}`
       : '';
 
-/** On a first visit, copies the unprefixed keys: releases up to 0.9.0 didn't record which book wrote them. */
 function claimPrefix() {
   // The script is theme/bundles/core.js. Getting its depth wrong would hide the reader's work.
   const { pathname, protocol } = new URL('../../', /** @type {HTMLScriptElement} */ (document.currentScript).src);
   // A book on disk keeps its work when its folder is moved.
   if (pathname === '/' || protocol === 'file:') return 'dsr.';
   const claimed = `dsr@${pathname}`;
-  const copied = [];
-  try {
-    if (localStorage.getItem(claimed)) return claimed;
-    for (const [key, text] of Object.entries(localStorage)) {
-      const name = claimed + key.slice(4);
-      if (!key.startsWith('dsr.') || SHARED.test(key) || name in localStorage) continue;
-      localStorage.setItem(name, text);
-      copied.push(name);
-    }
-    localStorage.setItem(claimed, '1');
-    return claimed;
-  } catch {
-    // Storage is full or blocked, so keep using the old keys.
-    copied.forEach(name => localStorage.removeItem(name));
-    return 'dsr.';
-  }
+  // If the unprefixed keys can't be copied, the book uses them in place.
+  return copyUnprefixedKeys(claimed, SHARED) ? claimed : 'dsr.';
 }
 
 // Other scripts get events only for this book's keys, without the prefix.
@@ -91,9 +77,9 @@ export const store = {
   /** Whether something other than the reader can erase their work. */
   expires: isInMoodle || navigator.vendor.startsWith('Apple'),
   /** Why some data is unsaved, or null. */
-  trouble: () => (memory.size ? writeError : null),
+  saveError: () => (memory.size ? writeError : null),
   /** Whether some data is unsaved for lack of space, rather than because storage is blocked. */
-  isFull: () => store.trouble() === FULL,
+  isFull: () => store.saveError() === FULL,
   /** Whether the browser refused the last write to this key. @param {string} key */
   isUnsaved: key => memory.has(key),
   /**
@@ -153,7 +139,7 @@ export const store = {
       .sort();
   },
   /** Deletes all of this book's data. */
-  forget() {
+  clear() {
     store.keys().forEach(store.remove);
     if (frame) store.set(CLEARED_AT, new Date().toISOString());
     if (localPort) document.cookie = 'dsr.port=; path=/; max-age=0';
@@ -176,18 +162,18 @@ export const store = {
     return name;
   },
   setAsideKeys,
-  joined,
-  elsewhere,
+  mergeWorksheets,
+  otherPortNotice,
 };
 
 /**
  * Merges two versions of a worksheet. `a` wins; `b` supplies missing first commits, and optionally other fields.
- * @param {StoredSheet} a
- * @param {StoredSheet} b
+ * @param {StoredWorksheet} a
+ * @param {StoredWorksheet} b
  * @param {boolean} fillBlanks
- * @returns {StoredSheet}
+ * @returns {StoredWorksheet}
  */
-function joined(a, b, fillBlanks) {
+function mergeWorksheets(a, b, fillBlanks) {
   const fill = (/** @type {Record<string, any>} */ base = {}, /** @type {Record<string, any>} */ other = {}) => {
     const merged = { ...base };
     for (const [field, value] of Object.entries(other))
@@ -196,7 +182,7 @@ function joined(a, b, fillBlanks) {
   };
   const answers = { ...a.answers };
   for (const [id, answer] of Object.entries(b.answers ?? {}))
-    answers[id] = /** @type {SheetAnswer} */ (fill(answers[id], answer));
+    answers[id] = /** @type {WorksheetAnswer} */ (fill(answers[id], answer));
   return { ...a, committed: a.committed ?? b.committed, answers, verdict: fill(a.verdict, b.verdict) };
 }
 
@@ -206,7 +192,7 @@ function rememberPort() {
   if (localPort) document.cookie = `dsr.port=${localPort}; path=/; max-age=31536000; samesite=strict`;
 }
 /** Returns a notice if the worksheets are stored under another port. */
-function elsewhere() {
+function otherPortNotice() {
   const port = localPort && /(?:^|; )dsr\.port=(\d+)/.exec(document.cookie)?.[1];
   if (!port || port === localPort || hasWork()) return null;
   return (
@@ -282,7 +268,8 @@ function reconcile(key, local, remote) {
   const [first, second] = written.has(key) ? [local, remote] : [remote, local];
   try {
     const [a, b] = [JSON.parse(first), JSON.parse(second)];
-    if (SHEET.test(key)) return JSON.stringify(b.updated > a.updated ? joined(b, a, false) : joined(a, b, false));
+    if (WORKSHEET.test(key))
+      return JSON.stringify(b.updated > a.updated ? mergeWorksheets(b, a, false) : mergeWorksheets(a, b, false));
     for (const [name, list] of Object.entries(b))
       if (name !== 'moves' && Array.isArray(list) && Array.isArray(a[name]))
         a[name] = [...new Set([...a[name], ...list.filter(item => typeof item === 'string')])];
