@@ -162,7 +162,6 @@ pub(crate) fn form() -> Form {
             key: "a-storm".into(),
             name: "a storm".into(),
             knobs: vec!["storm=5".into()],
-            former_key: None,
         }],
     }
 }

@@ -58,7 +58,7 @@ fn range(k: &Knob) -> String {
 /// The options of a knob whose values are all named.
 fn choice(k: &Knob) -> Option<Vec<&'static str>> {
     let steps = ((k.max - k.min) / k.step).round() as usize + 1;
-    // A later word for the same value is an alias from an earlier release.
+    // A later word for the same value is accepted only for saved links.
     let mut words = k.words.to_vec();
     words.sort_by(|a, b| a.0.total_cmp(&b.0));
     words.dedup_by_key(|(value, _)| *value);

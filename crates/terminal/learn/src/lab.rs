@@ -340,7 +340,6 @@ mod tests {
                 key: "every-leaf-slow".into(),
                 name: "every leaf slow".into(),
                 knobs: Vec::new(),
-                former_key: None,
             }],
             overrides: Ok(Vec::new()),
         };
