@@ -1,10 +1,8 @@
 //! `cargo book check`: lints the built HTML for problems that the build does not detect.
 
-mod anchors;
 mod css;
 mod links;
 mod page;
-mod redirects;
 mod structure;
 #[cfg(test)]
 mod tests;
@@ -52,7 +50,6 @@ pub(crate) fn check_sources(root: &Path) -> Result<()> {
 
 fn check_with(root: &Path, folder: &Path, catalogue: &Catalogue, config: mdbook::config::Config) -> Result<Report> {
     let src = config.book.src.clone();
-    let redirects = config.html_config().unwrap_or_default().redirect;
     let site = Site::of(&MDBook::load_with_config(root, config)?.book);
     let book = BuiltBook::read(root, folder, &src, &site)?;
     let mut report = Report { pages: book.pages.len(), ..Report::default() };
@@ -81,8 +78,6 @@ fn check_with(root: &Path, folder: &Path, catalogue: &Catalogue, config: mdbook:
     }
     report.links += css::check_sheets(&book, &mut all)?;
     structure::check(root, &src, &book, &site, catalogue, &mut all)?;
-    anchors::check(root, &book, &mut all)?;
-    redirects::check(root, &book, &redirects, &mut all)?;
     wording::check(root, &mut all)?;
     report.findings = match all.into_result() {
         Ok(()) => Findings::default(),
@@ -97,8 +92,6 @@ struct HtmlPage {
     name: String,
     text: String,
     ids: HashSet<String>,
-    /// The anchors that redirect, each with its `#`, and their destinations.
-    moved: BTreeMap<String, String>,
     /// The Markdown file that it comes from, relative to the folder of `book.toml`, and its text.
     source: Option<(PathBuf, String)>,
 }
@@ -155,8 +148,7 @@ impl BuiltBook {
                 std::fs::read_to_string(root.join(&file)).ok().map(|t| (file, t))
             });
             let ids = ids(&tokens(&text)).into_iter().collect();
-            let moved = redirects::embedded(&text)?;
-            pages.insert(name.clone(), HtmlPage { name, text, ids, moved, source });
+            pages.insert(name.clone(), HtmlPage { name, text, ids, source });
         }
         Ok(Self { folder: folder.to_path_buf(), pages })
     }

@@ -67,7 +67,8 @@ pub(crate) fn write(root: &Path, dest: &Path, chromium: Option<&Path>) -> Result
         bail!("this book has no handouts; add an agenda to data/days.toml, and instructor/booklet.md to SUMMARY.md");
     }
     if let Some(chromium) = chromium {
-        create_folder(&book.join(PDFS))?;
+        let folder = book.join(PDFS);
+        fs::create_dir_all(&folder).with_context(|| format!("cannot create {}", folder.display()))?;
         for handout in &mut list {
             let file = book.join(&handout.file);
             pdf::print(chromium, &book.join(handout.page), &handout.query, &file)
@@ -75,28 +76,8 @@ pub(crate) fn write(root: &Path, dest: &Path, chromium: Option<&Path>) -> Result
             handout.pages = Some(pdf::page_count(&fs::read(&file)?));
         }
     }
-    redirect_steps(&book, &catalogue)?;
     fs::write(book.join(LIST), page(&list))?;
     Ok(list.len())
-}
-
-fn create_folder(folder: &Path) -> Result<()> {
-    fs::create_dir_all(folder).with_context(|| format!("cannot create {}", folder.display()))
-}
-
-/// Keeps the released URLs of the exercises on paper, which are now in the booklets.
-fn redirect_steps(book: &Path, catalogue: &Catalogue) -> Result<()> {
-    create_folder(&book.join("steps"))?;
-    for design in &catalogue.designs {
-        let number = design.number();
-        let url = format!("../{BOOKLET}?deck={number}&amp;paper");
-        let html = format!(
-            "<!DOCTYPE html>\n<html lang=\"en\"><title>Moved</title><meta http-equiv=\"refresh\" content=\"0; URL={url}\">\
-             <p>This exercise is in <a href=\"{url}\">the booklet</a>.</p></html>\n"
-        );
-        fs::write(book.join(format!("steps/{number}.html")), html)?;
-    }
-    Ok(())
 }
 
 fn page(list: &[Handout]) -> String {
@@ -140,16 +121,5 @@ mod tests {
         ] {
             assert!(html.contains(part), "{part} in {html}");
         }
-    }
-
-    #[test]
-    fn a_released_step_leads_to_its_booklet() {
-        let book = tempfile::tempdir().unwrap();
-        redirect_steps(book.path(), &crate::fixture::catalogue()).unwrap();
-        let html = fs::read_to_string(book.path().join("steps/02.html")).unwrap();
-        assert!(
-            html.contains("URL=../instructor/booklet.html?deck=02&amp;paper"),
-            "{html}"
-        );
     }
 }

@@ -65,8 +65,8 @@ mod tests {
         );
         assert!(out.contains(" open>") && out.contains("gives away"), "{out}");
         assert!(out.contains("1 min read") && !out.contains("self-study"), "{out}");
-        let out = book(&[(DEBRIEF, "# Claim {#released}\n")]).unwrap();
-        assert!(out.contains("# Claim {#released}\n"), "{out}");
+        let out = book(&[(DEBRIEF, "# Claim {#chosen}\n")]).unwrap();
+        assert!(out.contains("# Claim {#chosen}\n"), "{out}");
     }
 
     #[test]

@@ -76,7 +76,7 @@ fn urls(tag: &Tag<'_>) -> Vec<(String, bool)> {
 }
 
 /// Why `url` doesn't work on `page`, whose relative URLs start from the folder `base`.
-pub(super) fn link_error(
+fn link_error(
     book: &BuiltBook,
     page: &HtmlPage,
     base: &str,
@@ -119,10 +119,6 @@ pub(super) fn link_error(
         None if book.folder.join(&target).is_file() => None,
         None => Some(format!("dead link {url}: {target} does not exist")),
         Some(to) => {
-            // A redirect needs JavaScript, and does nothing in the PDF or the EPUB.
-            if let Some(new) = to.moved.get(&format!("#{fragment}")) {
-                return Some(format!("{url} redirects to {new}; link to that instead"));
-            }
             // A lab reads its state from the fragment: #lab=02&hedge_after=20.
             let lab = fragment.strip_prefix("lab=").map(|state| {
                 let number = state.split('&').next().unwrap_or_default();

@@ -23,7 +23,7 @@ impl TestBook {
         fs::create_dir_all(test_book.0.path().join("crates/designs")).unwrap();
         test_book.write("theme/own.css", "a { color: red }\n");
         // Unlike ours, mdBook's template has a second title and its own navigation links.
-        test_book.write("theme/index.hbs", "<!DOCTYPE html><html lang=\"en\"><head><title>{{ title }}</title>{{#each additional_css}}<link rel=\"stylesheet\" href=\"{{ resource this }}\">{{/each}}</head><body><main>{{{ content }}}</main>{{#if fragment_map}}<script type=\"application/json\" id=\"moved\">{{{ fragment_map }}}</script>{{/if}}</body></html>");
+        test_book.write("theme/index.hbs", "<!DOCTYPE html><html lang=\"en\"><head><title>{{ title }}</title>{{#each additional_css}}<link rel=\"stylesheet\" href=\"{{ resource this }}\">{{/each}}</head><body><main>{{{ content }}}</main></body></html>");
         test_book.write(
             "src/SUMMARY.md",
             "# Summary\n\n- [One](one.md)\n- [Sub](sub/README.md)\n",
@@ -377,52 +377,4 @@ fn two_pages_of_a_design_cannot_share_a_browser_title() {
         "{found}"
     );
     assert!(!findings(["A", "B"]).contains("browser title"));
-}
-
-#[test]
-fn a_released_page_or_anchor_must_still_exist() {
-    let book = TestBook::new();
-    book.write("released-anchors.txt", "# A comment\none.html one old-name\n");
-    assert_eq!(book.one("## New name {#old-name}"), "");
-    let found = book.one("## New name");
-    assert!(
-        found.starts_with("src/one.md: the released anchor #old-name"),
-        "{found}"
-    );
-    book.write("released-anchors.txt", "gone.html\n");
-    let found = book.one("");
-    assert!(found.starts_with("gone.html: this page was released"), "{found}");
-}
-
-#[test]
-fn a_redirect_must_take_effect_and_lead_somewhere() {
-    let book = TestBook::new();
-    let config = fs::read_to_string(book.0.path().join("book.toml")).unwrap();
-    let findings = |from: &str, to: &str, text: &str| {
-        book.write(
-            "book.toml",
-            &format!("{config}[output.html.redirect]\n\"{from}\" = \"{to}\"\n"),
-        );
-        book.one(text)
-    };
-    let (anchor, part) = ("<a id=\"old\"></a>", "sub/index.html#part");
-    assert_eq!(findings("/one.html#old", part, anchor), "");
-    assert_eq!(findings("/sub/gone.html", "index.html#part", ""), "");
-    for (from, to, text, expected) in [
-        ("/one.html#old", "sub/index.html#nope", anchor, "has no anchor “nope”"),
-        ("/gone.html", "none.html", "", "none.html does not exist"),
-        ("/one.html#old", "#old", anchor, "#old redirects to #old"),
-        ("/one.html#old", part, "", "it needs JavaScript"),
-        ("/index.html#old", part, anchor, "mdBook ignores it"),
-    ] {
-        let found = findings(from, to, text);
-        assert!(
-            found.starts_with("book.toml:14: ") && found.contains(expected),
-            "{found}"
-        );
-    }
-    assert_eq!(
-        findings("/one.html#old", part, &format!("{anchor} [stale](one.md#old)")),
-        "src/one.md:5: one.html#old redirects to sub/index.html#part; link to that instead"
-    );
 }
