@@ -1,17 +1,12 @@
 //! The JSON that `book` embeds in the Slides page, for the page's script and `cargo room`.
 //!
-//! This is a released format, so a field can be added but not renamed or removed, and a missing field reads as its
-//! default. `theme/js/deck/types.d.ts` declares the fields that the script uses.
+//! `theme/js/deck/types.d.ts` declares the fields that the script uses.
 //!
 //! These types contain the speaker's notes and the results, so never send them to phones. They are not in
 //! `design-schema` because every change to that crate makes the labs stale.
 
-#[cfg(test)]
-mod tests;
-
 use design_schema::page::Knob;
-use serde::de::IntoDeserializer;
-use serde::{Deserialize, Deserializer, Serialize};
+use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 
 pub use judge::worksheet::Scale;
@@ -21,7 +16,6 @@ pub const SCHEMA: u32 = 1;
 
 /// Every slide in the book, and the orders in which they can be presented.
 #[derive(Debug, Default, Deserialize, Serialize)]
-#[serde(default)]
 pub struct Manifest {
     /// The format's version: [`SCHEMA`].
     pub schema: u32,
@@ -87,7 +81,6 @@ impl Show {
 
 /// A deck or a break within a show.
 #[derive(Debug, Default, Deserialize, Serialize)]
-#[serde(default)]
 pub struct Section {
     /// Plain text.
     pub title: String,
@@ -110,7 +103,6 @@ pub struct Slide {
     #[serde(skip)]
     pub source: String,
     /// What it is for.
-    #[serde(deserialize_with = "kind_or_talk")]
     pub kind: Kind,
     /// Zero for an untimed slide.
     pub minutes: u32,
@@ -195,13 +187,6 @@ pub enum Kind {
     Break,
 }
 
-/// Reads a kind that a later release has added as [`Kind::Talk`], so that the room can still present that book.
-fn kind_or_talk<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Kind, D::Error> {
-    let name = String::deserialize(deserializer)?;
-    let kind: Result<Kind, D::Error> = Kind::deserialize(name.into_deserializer());
-    Ok(kind.unwrap_or(Kind::Talk))
-}
-
 /// A debate's slides, in order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize, Serialize)]
 #[serde(rename_all = "lowercase")]
@@ -243,14 +228,13 @@ impl Verdict {
 
 /// What the page needs to rerun a lab slide with other settings.
 #[derive(Debug, Default, Deserialize, Serialize)]
-#[serde(default)]
 pub struct Lab {
     /// The design's two-digit number.
     pub number: String,
     /// The name of the figure to draw, or empty for none.
     pub figure: String,
     /// New wording for the figure's labels.
-    #[serde(skip_serializing_if = "BTreeMap::is_empty")]
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub relabel: BTreeMap<String, String>,
     /// The figure's width in pixels.
     pub width: f64,
@@ -264,7 +248,6 @@ pub struct Lab {
 
 /// The part of a slide that is written for phones.
 #[derive(Debug, Default, Deserialize, Serialize)]
-#[serde(default)]
 pub struct Phone {
     /// Text to read.
     pub html: Option<String>,
@@ -283,7 +266,6 @@ pub struct Link {
 
 /// A design's questions and debate.
 #[derive(Debug, Default, Deserialize, Serialize)]
-#[serde(default)]
 pub struct Design {
     /// Two digits, or `None` for the practice questions, which are not scored.
     pub number: Option<String>,
@@ -299,7 +281,6 @@ pub struct Design {
 
 /// A question and its result.
 #[derive(Debug, Default, Deserialize, Serialize)]
-#[serde(default)]
 pub struct Question {
     /// Its key in the worksheet.
     pub id: String,
