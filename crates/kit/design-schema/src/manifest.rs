@@ -19,28 +19,31 @@ pub struct Manifest {
     /// A title without spoilers.
     pub title: String,
     /// A one-line summary without spoilers.
-    pub promise: String,
+    #[serde(rename = "promise")]
+    pub summary: String,
     /// What the design teaches; shown in the debrief only.
-    pub moral: String,
+    #[serde(rename = "moral")]
+    pub takeaway: String,
     /// Three learning objectives.
     pub objectives: Vec<String>,
-    /// Designs and blocks that it builds on.
+    /// Designs and primers that it builds on.
     #[serde(default)]
     pub needs: Vec<String>,
     /// The Rust knowledge that its steps require.
     pub rust: RustLevel,
-    /// Ignored, but accepted so that a course's own designs from before 0.12.0 still build.
+    /// Ignored. A course's stored manifest may have this key.
     #[serde(default, rename = "role", skip_serializing)]
     _role: IgnoredAny,
-    /// The class schedule of such a design, which has no `deck.toml`.
-    #[serde(default)]
-    pub day: Vec<DayBlock>,
+    /// The class schedule of a course's stored design that has no `deck.toml`.
+    #[serde(default, rename = "day")]
+    pub schedule: Vec<Activity>,
     /// The [`Step`] done in class.
     pub day_step: StepKind,
     /// Estimated minutes for self-study.
     pub self_study_minutes: u32,
-    /// Slugs of the building blocks that it is made of.
-    pub blocks: Vec<String>,
+    /// Slugs of the primers on the building blocks that it is made of.
+    #[serde(rename = "blocks")]
+    pub primers: Vec<String>,
     /// Keys in `sources.toml` of the chapter's sources.
     pub sources: Vec<String>,
     /// Date of the facts, `YYYY-MM`.
@@ -66,10 +69,10 @@ pub enum RustLevel {
     Basic,
 }
 
-/// One agenda item.
+/// One item of a class schedule.
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
-pub struct DayBlock {
+pub struct Activity {
     /// What happens.
     pub what: String,
     /// Minutes.
@@ -202,7 +205,7 @@ impl Manifest {
         }
         // Catch typos that could overflow the total.
         let minutes = self
-            .day
+            .schedule
             .iter()
             .map(|b| b.minutes)
             .chain(self.steps.iter().map(|s| s.minutes));
@@ -235,8 +238,8 @@ impl Manifest {
         Some(format!("step{}_{}", i + 1, kind.word()))
     }
 
-    /// Total minutes of the agenda.
-    pub fn day_minutes(&self) -> u32 {
-        self.day.iter().map(|b| b.minutes).sum()
+    /// Total minutes of the class schedule.
+    pub fn schedule_minutes(&self) -> u32 {
+        self.schedule.iter().map(|b| b.minutes).sum()
     }
 }

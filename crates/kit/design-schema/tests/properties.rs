@@ -45,8 +45,8 @@ fn read(text: &str) -> Option<Manifest> {
             assert!(manifest.folder().contains(&manifest.slug));
             assert!(manifest.step_name(manifest.day_step).is_some());
             assert!(manifest.steps.iter().all(|s| manifest.step_name(s.kind).is_some()));
-            let each: u64 = manifest.day.iter().map(|b| u64::from(b.minutes)).sum();
-            assert_eq!(u64::from(manifest.day_minutes()), each);
+            let each: u64 = manifest.schedule.iter().map(|b| u64::from(b.minutes)).sum();
+            assert_eq!(u64::from(manifest.schedule_minutes()), each);
             Some(manifest)
         }
         Err(why) => {

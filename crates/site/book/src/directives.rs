@@ -263,8 +263,8 @@ impl Page {
     }
 
     /// A building block's title, linked to its page if it has one.
-    fn block_link(&self, cx: &Cx<'_>, slug: &str) -> String {
-        match cx.site.block(slug) {
+    fn primer_link(&self, cx: &Cx<'_>, slug: &str) -> String {
+        match cx.site.primer(slug) {
             (title, Some(target)) => format!("<a href=\"{}\">{}</a>", self.href(target), escape(&title)),
             (title, None) => escape(&title),
         }

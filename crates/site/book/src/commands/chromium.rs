@@ -84,8 +84,8 @@ pub(crate) fn render(chromium: &Path, page: &Path, part: &str, format: Format, o
         ),
     };
     // Chromium's sandbox does not start as root, as in a container. Retrying without it is safe for our own pages.
-    let tries: [&[&str]; 2] = [&[], &["--no-sandbox"]];
-    for more in tries {
+    let attempts: [&[&str]; 2] = [&[], &["--no-sandbox"]];
+    for more in attempts {
         let profile = tempfile::tempdir()?;
         let mut child = Command::new(chromium)
             .args([

@@ -21,7 +21,7 @@ pub(crate) struct Card {
     pub source: String,
 }
 
-/// Cards by two-digit design number. A design without one is introduced by its manifest's `promise`.
+/// Cards by two-digit design number. A design without one is introduced by its manifest's summary.
 pub(crate) type Cards = BTreeMap<String, Card>;
 
 /// Loads the file, which is optional.

@@ -261,7 +261,7 @@ impl Catalogue {
     /// The question on a design's card, or its subtitle if it has no card.
     pub(crate) fn question<'a>(&'a self, design: &'a Entry) -> &'a str {
         let card = self.cards.get(&design.number());
-        card.map_or(&design.manifest.promise, |card| &card.question)
+        card.map_or(&design.manifest.summary, |card| &card.question)
     }
 
     /// Looks up a model by id.

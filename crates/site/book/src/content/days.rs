@@ -64,6 +64,7 @@ fn yes() -> bool {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Block {
     /// A design's number, or the name of a deck in `data/decks/`.
+    // A course's stored agenda may have this under the key `design`.
     #[serde(alias = "design")]
     pub deck: Option<String>,
     /// The ids of the deck's slides to leave out.
@@ -185,7 +186,7 @@ impl Activity {
 /// both. A design that has no deck uses the schedule in its manifest.
 fn without_skipped(catalogue: &Catalogue, name: &str, block: &Block) -> Result<(u32, Vec<String>), String> {
     let slides = match (catalogue.deck(name), catalogue.design(name)) {
-        (Err(_), Ok(design)) => return Ok((design.manifest.day_minutes(), Vec::new())),
+        (Err(_), Ok(design)) => return Ok((design.manifest.schedule_minutes(), Vec::new())),
         (deck, _) => &deck?.slides,
     };
     for (field, ids) in [("skip", &block.skip), ("only", &block.only)] {

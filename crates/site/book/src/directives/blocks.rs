@@ -134,7 +134,7 @@ pub(super) fn objectives(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<Str
 }
 
 /// `{{moral 02}}`: the takeaway, allowed only in that design's debrief and facilitation notes.
-pub(super) fn moral(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
+pub(super) fn takeaway(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let design = cx.catalogue.design(args)?;
     let here = &cx.site.pages[page.index()];
     match &here.design {
@@ -148,7 +148,7 @@ pub(super) fn moral(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, 
     }
     Ok(format!(
         "<p class=\"moral\">{}</p>",
-        page.text(cx, &design.manifest.moral, false)?
+        page.text(cx, &design.manifest.takeaway, false)?
     ))
 }
 
@@ -156,11 +156,11 @@ pub(super) fn moral(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, 
 pub(super) fn day(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let m = &cx.catalogue.design(args)?.manifest;
     let mut rows = String::new();
-    for block in &m.day {
-        let what = page.text(cx, &block.what, false)?;
+    for item in &m.schedule {
+        let what = page.text(cx, &item.what, false)?;
         rows.push_str(&format!(
             "<tr><th scope=\"row\">{what}</th><td>{} min</td></tr>",
-            block.minutes
+            item.minutes
         ));
     }
     if rows.is_empty() {
@@ -172,7 +172,7 @@ pub(super) fn day(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, St
         "<div class=\"table-wrapper\"><table class=\"day\"><caption>Class schedule for design {args}</caption>\
          <thead><tr><th scope=\"col\">Activity</th><th scope=\"col\">Minutes</th></tr></thead><tbody>{rows}</tbody>\
          <tfoot><tr><th scope=\"row\">Total</th><td>{} min</td></tr></tfoot></table></div>",
-        m.day_minutes()
+        m.schedule_minutes()
     ))
 }
 
@@ -180,7 +180,7 @@ pub(super) fn day(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, St
 pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
     let designs = &cx.catalogue.designs;
     let mut blocks: Vec<&str> = Vec::new();
-    for slug in designs.iter().flat_map(|d| &d.manifest.blocks) {
+    for slug in designs.iter().flat_map(|d| &d.manifest.primers) {
         if !blocks.contains(&slug.as_str()) {
             blocks.push(slug);
         }
@@ -198,7 +198,7 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
         .map(|slug| {
             format!(
                 "<th scope=\"col\" class=\"block\"><span>{}</span></th>",
-                page.block_link(cx, slug)
+                page.primer_link(cx, slug)
             )
         })
         .collect();
@@ -208,7 +208,7 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
         let data = progress_attributes(d);
         let dots: String = blocks
             .iter()
-            .map(|slug| match d.manifest.blocks.iter().any(|b| b == slug) {
+            .map(|slug| match d.manifest.primers.iter().any(|b| b == slug) {
                 true => "<td class=\"dot\"><span class=\"uses\" role=\"img\" aria-label=\"uses\">●</span></td>",
                 false => "<td class=\"dot\"></td>",
             })
@@ -216,7 +216,12 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
         rows.push_str(&format!(
             "<tr {data}><th scope=\"row\">{title}</th><td class=\"minutes\">{minutes}</td>{dots}</tr>"
         ));
-        let names: Vec<String> = d.manifest.blocks.iter().map(|b| escape(&cx.site.block(b).0)).collect();
+        let names: Vec<String> = d
+            .manifest
+            .primers
+            .iter()
+            .map(|b| escape(&cx.site.primer(b).0))
+            .collect();
         list.push_str(&format!(
             "<li {data}>{title} · {minutes} min · {}</li>",
             names.join(", ")

@@ -157,7 +157,7 @@ impl<'a> Builder<'a> {
         Ok(format!(
             "<div class=\"booklet-takeaway\"><h3>{}</h3>{}</div>",
             escape(&catalogue.deck_title(name)),
-            self.markdown(&format!("{}\n\n{}", design.manifest.moral, formulas.join("\n")))?
+            self.markdown(&format!("{}\n\n{}", design.manifest.takeaway, formulas.join("\n")))?
         ))
     }
 

@@ -95,7 +95,7 @@ mod tests {
 
     #[test]
     fn a_design_without_a_card_shows_its_subtitle() {
-        let subtitle = escape(&catalogue().designs[0].manifest.promise);
+        let subtitle = escape(&catalogue().designs[0].manifest.summary);
         assert!(front_page(None).unwrap().contains(&subtitle));
     }
 

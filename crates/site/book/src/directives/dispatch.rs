@@ -71,7 +71,7 @@ impl Page {
             ("reality", _) => reality::reality(cx, self, args),
             ("measured", _) => measured::table(cx, self, args),
             ("objectives", _) => blocks::objectives(cx, self, args),
-            ("moral", _) => blocks::moral(cx, self, args),
+            ("moral", _) => blocks::takeaway(cx, self, args),
             ("setup", _) => steps::setup(cx, self, args),
             ("step", _) => steps::step(cx, args),
             ("task", _) => steps::task(cx, self, args),

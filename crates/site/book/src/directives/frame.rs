@@ -69,7 +69,7 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
     if *tab == Tab::Read {
         out.push_str(&format!(
             "<p class=\"promise\">{}</p>\n\n",
-            escape(&design.manifest.promise)
+            escape(&design.manifest.summary)
         ));
     }
     if *tab != Tab::Facilitate {
@@ -77,21 +77,21 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
         out.push_str("\n\n");
     }
     let number = design.number();
-    let sheet = cx.site.page(&format!("designs/{folder}/evaluate.md"));
-    let sheet = sheet.map_or("worksheet".into(), |p| {
+    let worksheet = cx.site.page(&format!("designs/{folder}/evaluate.md"));
+    let worksheet = worksheet.map_or("worksheet".into(), |p| {
         format!("<a href=\"{}\">worksheet</a>", page.href(p))
     });
     if *tab == Tab::Facilitate {
         // There is no gate, because the instructor needs the page at a glance.
         out.push_str(&format!(
-            "<p class=\"gate-note\" data-design=\"{number}\">This page is for instructors. It reveals typical answers and common mistakes, so if you are working through the design yourself, commit your {sheet} first.</p>\n\n"
+            "<p class=\"gate-note\" data-design=\"{number}\">This page is for instructors. It reveals typical answers and common mistakes, so if you are working through the design yourself, commit your {worksheet} first.</p>\n\n"
         ));
     }
     if is_essay {
         out.push_str(&essay::open_gate(design));
     } else if here.is_debrief() {
         out.push_str(&format!(
-            "<p class=\"gate-note\" data-design=\"{number}\">This page unlocks once you have committed your {sheet} and written your verdict.</p>\n\n\
+            "<p class=\"gate-note\" data-design=\"{number}\">This page unlocks once you have committed your {worksheet} and written your verdict.</p>\n\n\
              <details class=\"gate\" data-design=\"{number}\"{ASSESSED}>\n<summary>Show anyway</summary>\n\n"
         ));
     }
@@ -166,9 +166,9 @@ fn brief_end(cx: &Cx<'_>, page: &Page, folder: &str, number: &str) -> String {
 fn kicker(cx: &Cx<'_>, page: &Page, design: &crate::content::catalogue::Entry, time: String) -> String {
     let m = &design.manifest;
     let mut parts = vec![format!("<b>Design {}</b>", design.number()), time];
-    if !m.blocks.is_empty() {
-        let blocks: Vec<String> = m.blocks.iter().map(|slug| page.block_link(cx, slug)).collect();
-        parts.push(blocks.join(", "));
+    if !m.primers.is_empty() {
+        let primers: Vec<String> = m.primers.iter().map(|slug| page.primer_link(cx, slug)).collect();
+        parts.push(primers.join(", "));
     }
     format!("<p class=\"kicker\">{}</p>", parts.join(" · "))
 }

@@ -24,11 +24,11 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     }
     // Settings after `with` apply only to the second result.
     let both = knobs.split(|word| *word == "with").next().unwrap_or_default();
-    let mut tries = vec![(*sign, 0)];
+    let mut comparisons = vec![(*sign, 0)];
     if ends(knobs, 0) != ends(knobs, 1) {
-        tries.push((if *sign == "<" { ">" } else { "<" }, 1));
+        comparisons.push((if *sign == "<" { ">" } else { "<" }, 1));
     }
-    for (sign, end) in tries {
+    for (sign, end) in comparisons {
         let comparison = format!("{one} {sign} {other} {}", ends(knobs, end));
         verify(cx.simulator, design, comparison.trim_end(), &ends(both, end))?;
     }

@@ -242,7 +242,7 @@ fn title(cx: &Cx<'_>, name: &str) -> String {
     let (kind, slug) = name.split_once('/').unwrap_or(("", name));
     match cx.catalogue.by_folder(slug) {
         Some(design) if kind == "designs" => format!("{} {}", design.number(), design.manifest.title),
-        _ => cx.site.block(slug).0,
+        _ => cx.site.primer(slug).0,
     }
 }
 

@@ -58,8 +58,8 @@ fn row(cx: &Cx<'_>, page: &mut Page, number: &Number) -> Result<String, String> 
 /// A link to the design or block that uses a number.
 fn link(cx: &Cx<'_>, page: &Page, user: &str) -> Result<String, String> {
     if !user.starts_with(|c: char| c.is_ascii_digit()) {
-        return match cx.site.block(user) {
-            (_, Some(_)) => Ok(page.block_link(cx, user)),
+        return match cx.site.primer(user) {
+            (_, Some(_)) => Ok(page.primer_link(cx, user)),
             _ => Err(format!("there is no building block “{user}”")),
         };
     }

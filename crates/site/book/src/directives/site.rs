@@ -299,7 +299,7 @@ impl Site {
     }
 
     /// The title of a building block and its page, if it has one.
-    pub(crate) fn block(&self, slug: &str) -> (String, Option<&Page>) {
+    pub(crate) fn primer(&self, slug: &str) -> (String, Option<&Page>) {
         match self.page(&format!("blocks/{slug}.md")) {
             Some(page) => (page.title.clone(), Some(page)),
             None => {
@@ -392,9 +392,9 @@ mod tests {
     #[test]
     fn a_block_without_a_page_still_has_a_name() {
         let s = site(&[("blocks/caches.md", "")]);
-        assert_eq!(s.block("caches").0, "blocks/caches.md");
-        assert_eq!(s.block("queues-and-tails").0, "Queues and tails");
-        assert!(s.block("queues-and-tails").1.is_none());
+        assert_eq!(s.primer("caches").0, "blocks/caches.md");
+        assert_eq!(s.primer("queues-and-tails").0, "Queues and tails");
+        assert!(s.primer("queues-and-tails").1.is_none());
     }
 
     #[test]

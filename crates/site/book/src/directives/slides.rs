@@ -255,7 +255,7 @@ impl<'a> Builder<'a> {
     }
 
     fn takeaway(&mut self, spec: &Spec) -> Result<Slide, String> {
-        let background = self.block(&self.design()?.manifest.moral)?;
+        let background = self.block(&self.design()?.manifest.takeaway)?;
         Ok(Slide { background, ..self.slide(spec, "Takeaway")? })
     }
 }

@@ -106,7 +106,7 @@ fn of_design_page(page: &Page, catalogue: &Catalogue) -> Option<(String, String)
     let design = catalogue.by_folder(folder)?;
     let name = format!("{} {}", design.number(), design.manifest.title);
     let (title, purpose) = match tab {
-        Tab::Read => (name, design.manifest.promise.as_str()),
+        Tab::Read => (name, design.manifest.summary.as_str()),
         Tab::Evaluate => (
             format!("{name}: evaluate"),
             "Commit your predictions, then test them in the simulator.",

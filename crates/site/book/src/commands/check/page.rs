@@ -204,7 +204,7 @@ fn takeaway_spoilers(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogu
         let own = here.is_some_and(|(folder, tab)| {
             *folder == d.manifest.folder() && matches!(tab, Tab::Debrief | Tab::Facilitate)
         });
-        let start: String = plain(&d.manifest.moral).chars().take(50).collect();
+        let start: String = plain(&d.manifest.takeaway).chars().take(50).collect();
         if own || start.len() < 20 {
             continue;
         }

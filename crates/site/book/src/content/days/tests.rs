@@ -9,7 +9,7 @@ begins = "09:50"
 ends = "11:00"
 blocks = [
   { what = "Open", minutes = 10, needs = "a clock" },
-  { design = "02" },
+  { deck = "02" },
   { pause = "Break", minutes = 5 },
 ]
 "#;
@@ -38,7 +38,7 @@ fn times_follow_from_the_manifests_minutes() {
 
 #[test]
 fn durations_must_fit_the_day() {
-    let day = DAY.replace("{ design = \"02\" }", "{ design = \"02\", minutes = 45 }");
+    let day = DAY.replace("{ deck = \"02\" }", "{ deck = \"02\", minutes = 45 }");
     let late = schedule(&day.replace("11:00", "10:45")).unwrap_err();
     assert_eq!(
         late,
@@ -53,8 +53,8 @@ fn durations_must_fit_the_day() {
 #[test]
 fn a_misfit_that_a_decks_new_length_could_explain_is_a_warning() {
     let in_slot = |minutes| {
-        let blocks = format!("{{ design = \"02\", minutes = {minutes} }}, {{ pause = \"Tea\", minutes = 20 }}");
-        DAY.replace("{ design = \"02\" }", &blocks)
+        let blocks = format!("{{ deck = \"02\", minutes = {minutes} }}, {{ pause = \"Tea\", minutes = 20 }}");
+        DAY.replace("{ deck = \"02\" }", &blocks)
     };
     let ending = |time| DAY.replace("11:00", time);
     for (tolerated, refused, message) in [
@@ -149,7 +149,7 @@ fn a_block_lasts_at_most_a_day() {
 
 #[test]
 fn a_drill_must_exist_and_have_a_deck() {
-    let e = schedule(&DAY.replace("{ design = \"02\" }", "{ design = \"02\", drill = \"99\" }")).unwrap_err();
+    let e = schedule(&DAY.replace("{ deck = \"02\" }", "{ deck = \"02\", drill = \"99\" }")).unwrap_err();
     assert!(e.contains("block 2: unknown drill “99”"), "{e}");
     let e = schedule(&DAY.replace("minutes = 5", "minutes = 5, drill = \"01\"")).unwrap_err();
     assert!(e.contains("block 3: “drill” needs a “deck”"), "{e}");
@@ -175,7 +175,7 @@ fn an_unusual_space_is_named() {
 
 #[test]
 fn invalid_blocks_are_reported() {
-    let e = schedule(&DAY.replace("{ design = \"02\" }", "{ design = \"02\", minutes = 3 }")).unwrap_err();
+    let e = schedule(&DAY.replace("{ deck = \"02\" }", "{ deck = \"02\", minutes = 3 }")).unwrap_err();
     assert!(e.contains("block 2: its slides take 45 minutes"), "{e}");
     let e = schedule(&DAY.replace(", minutes = 5", "")).unwrap_err();
     assert!(e.contains("block 3: it must have either"), "{e}");
@@ -209,4 +209,11 @@ fn a_day_can_inherit_from_another() {
         .unwrap_err()
         .to_string();
     assert!(e.contains("cannot have its own blocks or times"), "{e}");
+}
+
+#[test]
+fn a_stored_agenda_may_name_a_deck_as_a_design() {
+    let days = Days::parse(&DAY.replace("{ deck = ", "{ design = ")).unwrap();
+    let blocks = &days.day("short").unwrap().blocks;
+    assert!(blocks.iter().any(|block| block.deck.as_deref() == Some("02")));
 }

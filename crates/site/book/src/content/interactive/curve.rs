@@ -14,8 +14,8 @@ const MAX_STEPS: f64 = 500.0;
 pub(crate) struct Curve {
     pub(crate) title: String,
     pub(crate) task: String,
-    /// The alt text.
-    pub(crate) told: String,
+    #[serde(rename = "told")]
+    pub(crate) alt_text: String,
     pub(crate) model: String,
     /// Leaves out the model's calculator, if its labels are about another subject.
     #[serde(default)]

@@ -25,7 +25,7 @@ pub(in crate::directives) fn render(cx: &Cx<'_>, page: &mut Page, name: &str) ->
 }
 
 fn figure(name: &str, curve: &Curve, sampled: &Sampled<'_>) -> Result<String, String> {
-    let (plot, about) = (sampled.plot()?, about(name, &curve.title, &curve.told)?);
+    let (plot, about) = (sampled.plot()?, about(name, &curve.title, &curve.alt_text)?);
     let pictures = both_widths(|screen| plot.draw(&about, screen))?;
     let start = plot.start;
     let mut columns = BTreeMap::from([("y".to_string(), plot.badges)]);

@@ -28,7 +28,7 @@ pub(in crate::directives) fn render(cx: &Cx<'_>, page: &Page) -> Result<String, 
         cards += &cx.catalogue.interactive.gallery.with(slug, |card| {
             Ok(format!(
                 "<li>{} <p>{}</p> {}</li> ",
-                page.block_link(cx, slug),
+                page.primer_link(cx, slug),
                 escape(&card.question),
                 thumbnail(cx, card)?
             ))

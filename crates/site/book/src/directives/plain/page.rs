@@ -89,7 +89,7 @@ impl Expansion<'_> {
             }
             "moral" => format!(
                 "> **Takeaway.** {}",
-                self.nested(&catalogue.design(args)?.manifest.moral)?
+                self.nested(&catalogue.design(args)?.manifest.takeaway)?
             ),
             "own" => {
                 let (_, key) = inline::dotted(catalogue, args)?;
