@@ -34,7 +34,7 @@ pub(super) fn design(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem
         }
     }
     let objectives = m.objectives.iter().map(|o| ("an objective", o));
-    for (what, text) in [("title", &m.title), ("promise", &m.promise), ("moral", &m.moral)]
+    for (what, text) in [("title", &m.title), ("promise", &m.summary), ("moral", &m.takeaway)]
         .into_iter()
         .chain(objectives)
     {
@@ -84,7 +84,7 @@ fn references(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> R
     let blocks = workspace.root.join("src/blocks");
     // Include designs that `DSR_DESIGNS` filters out.
     let designs = Catalogue::all_in(&workspace.root)?;
-    let pages = m.blocks.iter().map(|b| (b, "blocks", true));
+    let pages = m.primers.iter().map(|b| (b, "blocks", true));
     for (slug, list, only_blocks) in pages.chain(m.needs.iter().map(|n| (n, "needs", false))) {
         let is_design = || designs.entries.iter().any(|e| e.manifest.slug == *slug);
         if !blocks.join(format!("{slug}.md")).is_file() && (only_blocks || !is_design()) {

@@ -40,11 +40,11 @@ pub(crate) fn write(folder: &Path) {
             .map(|q| {
                 json!({
                     "id": q.id, "text": q.text, "unit": q.unit, "scale": q.scale,
-                    "notes": [], "value": 18.64, "printed": "18.6",
+                    "notes": [], "value": 18.64, "digits": 1, "printed": "18.6",
                 })
             })
             .collect();
-        manifest["designs"][&entry.folder] = json!({ "number": number, "title": "", "questions": questions });
+        manifest["designs"][&entry.folder] = json!({ "number": number, "title": "", "class": [], "questions": questions });
         manifest["shows"]
             .as_array_mut()
             .unwrap()
