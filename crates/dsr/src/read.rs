@@ -1,7 +1,7 @@
 //! Serves the prebuilt book in a learner's folder.
 
-use crate::http::{Reply, STATE};
-use crate::server;
+use crate::response::{self, JSON, StatusCode, TEXT};
+use crate::{files, port, server};
 use std::fs;
 use std::io::{Error, Result};
 use std::path::Path;
@@ -13,7 +13,7 @@ pub fn read(folder: &Path, options: &server::Options, open: bool) -> Result<()> 
     if !book.join("index.html").is_file() {
         return Err(Error::other(missing));
     }
-    let listener = server::listen(options.port)?;
+    let listener = port::listen(options.port)?;
     let address = listener.local_addr()?;
     // Tell `cargo learn` the address. Otherwise it only tries the default port.
     let target = folder.join("target");
@@ -23,9 +23,11 @@ pub fn read(folder: &Path, options: &server::Options, open: bool) -> Result<()> 
     if open {
         server::open_browser(&url);
     }
-    server::accept(&listener, &options.allowed_hosts, move |request| match request.path() {
-        STATE => Reply::new("200 OK", "application/json", r#"{"book":"built"}"#),
-        _ => server::file(&book, request).unwrap_or_else(|| Reply::plain("503 Service Unavailable", &missing)),
-    });
-    Ok(())
+    let server = server::spawn(listener, options.allowed_hosts.clone(), move |uri| match uri.path() {
+        server::STATE => response::new(StatusCode::OK, JSON, r#"{"book":"built"}"#),
+        _ => files::get(&book, uri).unwrap_or_else(|| response::new(StatusCode::SERVICE_UNAVAILABLE, TEXT, &*missing)),
+    })?;
+    server
+        .join()
+        .map_err(|_| Error::other("the server crashed; run this command again"))
 }

@@ -83,7 +83,7 @@ impl Fixture {
     }
 
     pub(crate) fn zip(&self, name: &str, files: &Files) {
-        let zip = dsr::zip::write(files, dsr::zip::Compression::Stored, None);
+        let zip = cli_support::zip::write(files, cli_support::zip::Compression::Stored, None);
         fs::write(self.0.path().join(name), zip.unwrap()).unwrap();
     }
 

@@ -200,3 +200,32 @@ fn a_single_worksheet_gets_the_right_command() {
         assert!(run.output.contains("cargo learn worksheet"), "{}", run.output);
     }
 }
+
+#[test]
+fn a_clone_is_recognised_in_either_layout() {
+    for marker in ["crates/terminal/learn/Cargo.toml", "crates/learn/Cargo.toml"] {
+        let (home, clone) = (fresh(), Fixture::new());
+        home.write(OPERATE, "mine\n");
+        clone.write(marker, "");
+        clone.write("exercises/01-a/Cargo.toml", "");
+        copy_answers(&home, &clone);
+        assert_eq!(clone.files()[OPERATE], "mine\n");
+    }
+}
+
+#[test]
+fn a_history_that_is_not_utf8_is_an_error_and_replaces_nothing() {
+    let (home, office) = (fresh(), fresh());
+    home.write(OPERATE, "mine\n");
+    let history = "exercises/01-a/kept/history.txt";
+    home.write(history, "");
+    std::fs::write(home.learner_path(history), b"\xff").unwrap();
+    let (before, from) = (office.files(), home.learner_path(""));
+    let mut command = office.command(&["import", from.to_str().unwrap()]);
+    let output = run(command.current_dir(office.learner_path(""))).output;
+    assert!(
+        output.contains(&format!("the imported {history} is not UTF-8")),
+        "{output}"
+    );
+    assert_eq!(office.files(), before);
+}

@@ -1,12 +1,15 @@
 //! Crash-safe file access: atomic writes, numbered backups and advisory locks.
 
-use anyhow::{Context, Result, bail};
-use dsr::atomic;
-use std::fs::{self, File, Metadata};
-use std::io::ErrorKind;
+use anyhow::{Context, Result, bail, ensure};
+use std::fs::{self, File, Metadata, Permissions};
+use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 use tempfile::NamedTempFile;
+
+// `.gitignore` lists these too.
+const TEMPORARY_PREFIX: &str = ".dsr-";
+const TEMPORARY_SUFFIX: &str = ".tmp";
 
 /// A temporary file older than this is assumed to be abandoned.
 const STALE_AFTER: Duration = Duration::from_secs(3_600);
@@ -40,7 +43,7 @@ pub fn sweep_old(folder: &Path) {
 fn remove_leftovers(folder: &Path, which: &dyn Fn(&Metadata) -> bool) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let ours = atomic::is_temporary(&name);
+        let ours = name.starts_with(TEMPORARY_PREFIX) && name.ends_with(TEMPORARY_SUFFIX);
         if ours && entry.metadata().is_ok_and(|m| which(&m)) {
             // On failure, the next sweep tries again.
             let _ = fs::remove_file(entry.path());
@@ -50,7 +53,19 @@ fn remove_leftovers(folder: &Path, which: &dyn Fn(&Metadata) -> bool) {
 
 /// Creates or replaces a file atomically, following symbolic links and preserving permissions.
 pub fn write_atomically(path: &Path, contents: &(impl AsRef<[u8]> + ?Sized)) -> Result<()> {
-    atomic::write(path, contents.as_ref()).with_context(|| write_advice(path))
+    let write = || {
+        let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+        let permissions = fs::metadata(&path).ok().map(|old| old.permissions());
+        // A rename only needs a writable folder, so it would replace a read-only file.
+        ensure!(
+            !permissions.as_ref().is_some_and(Permissions::readonly),
+            "the file is read-only"
+        );
+        let file = stage(path.parent().unwrap_or(Path::new(".")), contents.as_ref(), permissions)?;
+        file.persist(&path).map_err(io::Error::from)?;
+        Ok(())
+    };
+    write().with_context(|| write_advice(path))
 }
 
 /// Atomically writes to the first free name among `name(1)`, `name(2)`, … and returns the path.
@@ -58,7 +73,7 @@ pub fn write_atomically(path: &Path, contents: &(impl AsRef<[u8]> + ?Sized)) -> 
 /// Never overwrites. An existing file with identical contents is reused.
 pub fn write_numbered(folder: &Path, name: impl Fn(u32) -> String, bytes: &[u8]) -> Result<PathBuf> {
     fs::create_dir_all(folder).with_context(|| write_advice(folder))?;
-    let mut new = stage(folder, &folder.join(name(1)), bytes)?;
+    let mut new = stage(folder, bytes, None).with_context(|| write_advice(&folder.join(name(1))))?;
     for n in 1.. {
         let path = folder.join(name(n));
         if fs::read(&path).is_ok_and(|existing| existing == bytes) {
@@ -66,7 +81,7 @@ pub fn write_numbered(folder: &Path, name: impl Fn(u32) -> String, bytes: &[u8])
         }
         match new.persist_noclobber(&path) {
             Ok(_) => {
-                atomic::sync_folder(folder);
+                sync_folder(folder);
                 return Ok(path);
             }
             Err(e) if e.error.kind() == ErrorKind::AlreadyExists => new = e.file,
@@ -80,10 +95,10 @@ pub fn write_numbered(folder: &Path, name: impl Fn(u32) -> String, bytes: &[u8])
 pub fn write_new(path: &Path, bytes: &[u8]) -> Result<()> {
     let folder = path.parent().filter(|f| !f.as_os_str().is_empty());
     let folder = folder.unwrap_or(Path::new("."));
-    let saved = stage(folder, path, bytes)?.persist_noclobber(path);
-    match saved {
+    let file = stage(folder, bytes, None).with_context(|| write_advice(path))?;
+    match file.persist_noclobber(path) {
         Ok(_) => {
-            atomic::sync_folder(folder);
+            sync_folder(folder);
             Ok(())
         }
         Err(e) if e.error.kind() == ErrorKind::AlreadyExists => {
@@ -96,9 +111,27 @@ pub fn write_new(path: &Path, bytes: &[u8]) -> Result<()> {
     }
 }
 
-/// Writes and syncs a temporary file. Errors name `path`, its destination.
-fn stage(folder: &Path, path: &Path, bytes: &[u8]) -> Result<NamedTempFile> {
-    atomic::stage(folder, bytes, None).with_context(|| write_advice(path))
+/// Writes and syncs a temporary file in `folder`, ready to be renamed.
+fn stage(folder: &Path, bytes: &[u8], permissions: Option<Permissions>) -> io::Result<NamedTempFile> {
+    // Temporary files are private by default. Let the umask decide, as for any other new file.
+    #[cfg(unix)]
+    let permissions = permissions.or(Some(std::os::unix::fs::PermissionsExt::from_mode(0o666)));
+    let mut builder = tempfile::Builder::new();
+    if let Some(permissions) = permissions {
+        builder.permissions(permissions);
+    }
+    let mut file = builder
+        .prefix(TEMPORARY_PREFIX)
+        .suffix(TEMPORARY_SUFFIX)
+        .tempfile_in(folder)?;
+    file.write_all(bytes)?;
+    file.as_file().sync_all()?;
+    Ok(file)
+}
+
+/// Makes a folder's entries durable, on platforms that can fsync a directory.
+fn sync_folder(folder: &Path) {
+    let _ = File::open(folder).and_then(|f| f.sync_all());
 }
 
 fn write_advice(path: &Path) -> String {

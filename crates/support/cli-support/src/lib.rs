@@ -1,18 +1,22 @@
-//! Utilities shared by the command-line tools: terminal output, safe file access, escaping and spelling suggestions.
+//! Utilities shared by the command-line tools: terminal output, safe file access, zips, escaping and spelling suggestions.
 
 pub mod book_address;
+pub mod browse;
 pub mod capture;
 pub mod clock;
 pub mod csv;
+pub mod exit;
 pub mod files;
+pub mod form;
 pub mod generated;
 pub mod hash;
+pub mod root;
 pub mod suggest;
 pub mod term;
 pub mod text;
+pub mod unzip;
 mod wrap;
-
-pub use dsr::{browse, exit, form, root, unzip, zip};
+pub mod zip;
 
 use std::process::ExitCode;
 

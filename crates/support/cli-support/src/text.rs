@@ -1,6 +1,14 @@
 //! Escapes untrusted text for the terminal, HTML and Markdown.
 
-pub use dsr::{plural, plural_with};
+/// A count with a regular noun: `1 file`, `2 files`.
+pub fn plural(count: usize, noun: &str) -> String {
+    plural_with(count, noun, &format!("{noun}s"))
+}
+
+/// A count with an irregular noun: `1 entry`, `2 entries`.
+pub fn plural_with(count: usize, one: &str, many: &str) -> String {
+    format!("{count} {}", if count == 1 { one } else { many })
+}
 
 /// Replaces invisible and bidirectional control characters with their code points (`⟨U+202E⟩`), and newlines and tabs
 /// with spaces. Truncates after `limit` characters, saying how many were omitted.

@@ -11,7 +11,7 @@ use {
 };
 
 #[cfg(unix)]
-use {libc as _, mio as _, rustix as _};
+use {httparse as _, libc as _, mio as _, rustix as _};
 
 #[cfg(target_os = "macos")]
 use {errno as _, once_cell as _};

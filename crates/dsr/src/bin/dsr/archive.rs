@@ -1,8 +1,7 @@
 //! Reads releases, bundles and exports into memory, with size limits and path validation.
 
+use crate::zip;
 use anyhow::{Context, Result, ensure};
-pub(crate) use dsr::unzip::is_safe_path;
-use dsr::zip::Compression;
 use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io::Read;
@@ -47,12 +46,7 @@ fn read_limited(from: impl Read) -> Result<Vec<u8>> {
 }
 
 fn unzip(bytes: &[u8]) -> Result<Files> {
-    let mut files = Files::new();
-    dsr::unzip::for_each(bytes, LIMIT, |name, contents, _| {
-        files.insert(name.into(), contents?);
-        Ok(())
-    })?;
-    Ok(without_common_folder(files))
+    zip::read(bytes, LIMIT).map(without_common_folder)
 }
 
 fn without_common_folder(files: Files) -> Files {
@@ -65,12 +59,6 @@ fn without_common_folder(files: Files) -> Files {
         .collect()
 }
 
-/// Creates a reproducible zip with all files under `folder`.
-pub(crate) fn zip(folder: &str, files: &Files) -> Result<Vec<u8>> {
-    let entries = files.iter().map(|(name, bytes)| (format!("{folder}/{name}"), bytes));
-    dsr::zip::write(entries, Compression::Deflated, None)
-}
-
 /// Lists a folder recursively, relative to `root`, without following symbolic links to folders.
 pub(crate) fn list_files(root: &Path, folder: &str) -> Result<Vec<String>> {
     let path = root.join(folder);
@@ -81,7 +69,8 @@ pub(crate) fn list_files(root: &Path, folder: &str) -> Result<Vec<String>> {
     for entry in WalkDir::new(&path) {
         let entry = entry.with_context(|| format!("cannot list the files in {}", path.display()))?;
         if entry.path().is_file() {
-            let name = entry.path().strip_prefix(root)?.to_string_lossy();
+            let name = entry.path().strip_prefix(root)?.to_str();
+            let name = name.with_context(|| format!("the name of {:?} is not UTF-8; rename it", entry.path()))?;
             names.push(name.replace(std::path::MAIN_SEPARATOR, "/"));
         }
     }
@@ -111,27 +100,6 @@ mod tests {
     #[test]
     fn unpacking_strips_the_top_level_folder() {
         let files = Files::from([("a b/größe.rs".into(), b"one".to_vec()), ("empty".into(), Vec::new())]);
-        assert_eq!(unpack(&zip("day", &files).unwrap()).unwrap(), files);
-    }
-
-    #[test]
-    fn a_truncated_or_corrupted_zip_is_rejected() {
-        let files = Files::from([("a.rs".into(), b"some text, some text".to_vec())]);
-        let mut bytes = zip("day", &files).unwrap();
-        let message = |bytes: &[u8]| unpack(bytes).unwrap_err().to_string();
-        assert!(message(&bytes[..bytes.len() / 2]).contains("truncated"));
-        let archive = rawzip::ZipArchive::from_slice(&bytes).unwrap();
-        let entry = archive.entries().next().unwrap().unwrap();
-        let (data, _) = archive.get_entry(entry.wayfinder()).unwrap().compressed_data_range();
-        bytes[data as usize + 3] ^= 0xff;
-        assert_eq!(message(&bytes), "the entry day/a.rs is corrupted");
-    }
-
-    #[test]
-    fn unsafe_paths_are_rejected() {
-        assert!(is_safe_path(".cargo/config.toml") && is_safe_path("a b/..c"));
-        for name in ["../a", "a/../../b", "/a", "C:/a", "a\\b", "a//b", "a\nb", ""] {
-            assert!(!is_safe_path(name), "{name:?}");
-        }
+        assert_eq!(unpack(&zip::write("day", &files).unwrap()).unwrap(), files);
     }
 }

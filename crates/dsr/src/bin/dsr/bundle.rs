@@ -40,7 +40,7 @@ pub(crate) fn bundle(mut release: Release, zip: &Path) -> Result<String> {
     }
     let index = release.index().text();
     release.files.insert(INDEX.into(), index.into());
-    let bytes = archive::zip(NAME, &release.files)?;
+    let bytes = crate::zip::write(NAME, &release.files)?;
     folder::write_atomically(&std::path::absolute(zip)?, &bytes)?;
     Ok(format!(
         "Wrote {} (release {}, {} MB).\nUnpack it on any machine with Rust installed. `cargo book` and `cargo learn` will work offline.\n",

@@ -95,12 +95,12 @@ pub(crate) fn is_unfinished(folder: &Folder) -> bool {
 
 /// Completes an interrupted update, if there is one. The caller must hold the lock.
 pub(crate) fn finish(folder: &Folder) -> Result<Option<Change>> {
-    let Some(index) = folder.read(COMMITTED)? else {
+    let Some(index) = folder.read_text(COMMITTED)? else {
         // Discard uncommitted files.
         let _ = fs::remove_dir_all(folder.path(STAGING));
         return Ok(None);
     };
-    let new = Index::parse(&String::from_utf8_lossy(&index)).with_context(|| format!("cannot use {COMMITTED}"))?;
+    let new = Index::parse(&index).with_context(|| format!("cannot use {COMMITTED}"))?;
     let change = Change { old: folder.index()?, new };
     complete(folder, &change)?;
     Ok(Some(change))
@@ -235,7 +235,7 @@ fn rename(from: &Path, to: &Path) -> io::Result<()> {
 fn sync_tree(folder: &Path) {
     for entry in walkdir::WalkDir::new(folder).into_iter().flatten() {
         if entry.file_type().is_dir() {
-            dsr::atomic::sync_folder(entry.path());
+            let _ = File::open(entry.path()).and_then(|folder| folder.sync_all());
         }
     }
 }

@@ -1,13 +1,23 @@
 //! Locates, locks, reads and writes a learner's folder.
 
+use crate::migrate;
 use crate::release::{self, INDEX, Index};
 use anyhow::{Context, Result, bail};
-use std::fs::{self, File, TryLockError};
+use std::fmt::Display;
+use std::fs::{self, File, Permissions, TryLockError};
 use std::io::{self, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 /// The directory for `dsr`'s own state.
 pub(crate) const STATE_DIR: &str = ".dsr";
+
+/// Any of these identifies a workbook folder or a clone. An interrupted `dsr new` may have left only the second.
+const MARKERS: [&str; 4] = [
+    INDEX,
+    ".dsr/next",
+    "crates/terminal/learn/Cargo.toml",
+    migrate::CLONE_MARKER,
+];
 
 pub(crate) struct Folder(pub(crate) PathBuf);
 
@@ -29,8 +39,9 @@ impl Folder {
         // Resolve `..` before walking up. On Windows `absolute` does that, and `canonicalize` would add a prefix.
         let real = fs::canonicalize(directory).ok().filter(|_| cfg!(unix));
         let directory = real.map_or_else(|| std::path::absolute(directory), Ok)?;
-        match dsr::root::above(&directory).filter(|_| directory.is_dir()) {
-            Some(folder) => Ok(Folder(folder)),
+        let is_root = |folder: &&Path| MARKERS.iter().any(|marker| folder.join(marker).exists());
+        match directory.ancestors().find(is_root).filter(|_| directory.is_dir()) {
+            Some(folder) => Ok(Folder(folder.into())),
             None => bail!(
                 "{} is not a workbook folder; change to your workbook folder, or create one with `dsr new my-workbook`",
                 directory.display()
@@ -51,6 +62,12 @@ impl Folder {
         }
     }
 
+    /// Like [`Folder::read`], for a file that must be UTF-8.
+    pub(crate) fn read_text(&self, name: &str) -> Result<Option<String>> {
+        let decode = |contents: Vec<u8>| Ok(as_text(&contents, self.path(name).display())?.to_owned());
+        self.read(name)?.map(decode).transpose()
+    }
+
     /// A file's content hash, if it exists.
     pub(crate) fn content_hash(&self, name: &str) -> Result<Option<String>> {
         Ok(self.read(name)?.map(|contents| release::content_hash(&contents)))
@@ -58,10 +75,10 @@ impl Folder {
 
     /// The index of the installed release.
     pub(crate) fn index(&self) -> Result<Index> {
-        let Some(text) = self.read(INDEX)? else {
+        let Some(text) = self.read_text(INDEX)? else {
             return Ok(Index::default());
         };
-        Index::parse(&String::from_utf8_lossy(&text)).with_context(|| {
+        Index::parse(&text).with_context(|| {
             format!(
                 "cannot use {} (try the latest dsr, or create a new folder with `dsr new` and copy your answers into it with `dsr import`)",
                 self.path(INDEX).display()
@@ -96,6 +113,11 @@ impl Folder {
     }
 }
 
+/// Decodes the contents of the file called `name`.
+pub(crate) fn as_text(contents: &[u8], name: impl Display) -> Result<&str> {
+    str::from_utf8(contents).with_context(|| format!("{name} is not UTF-8; save it as UTF-8 and try again"))
+}
+
 /// Writes a file, creating its parents. Calls fsync if `durable` is set.
 pub(crate) fn write(path: &Path, contents: &[u8], durable: bool) -> io::Result<()> {
     fs::create_dir_all(path.parent().unwrap_or(path))?;
@@ -104,11 +126,32 @@ pub(crate) fn write(path: &Path, contents: &[u8], durable: bool) -> io::Result<(
     if durable { file.sync_all() } else { Ok(()) }
 }
 
-/// Writes a file atomically, creating its parents.
+/// Writes a file atomically, creating its parents, following symbolic links and preserving permissions.
 pub(crate) fn write_atomically(path: &Path, contents: &[u8]) -> Result<()> {
-    fs::create_dir_all(path.parent().unwrap_or(path))
-        .and_then(|()| dsr::atomic::write(path, contents))
-        .map_err(|e| write_error(path, &e))
+    let write = || {
+        let path = fs::canonicalize(path).unwrap_or_else(|_| path.to_owned());
+        let folder = path.parent().unwrap_or(&path);
+        fs::create_dir_all(folder)?;
+        let permissions = fs::metadata(&path).ok().map(|old| old.permissions());
+        // A rename only needs a writable folder, so it would replace a read-only file.
+        if permissions.as_ref().is_some_and(Permissions::readonly) {
+            return Err(io::Error::new(ErrorKind::PermissionDenied, "the file is read-only"));
+        }
+        // Creating the file ourselves lets the umask decide who may read it, as for any other new file.
+        let mut file = tempfile::Builder::new()
+            .prefix(".dsr-")
+            .suffix(".tmp")
+            .make_in(folder, |path| File::create_new(path))?;
+        if let Some(permissions) = permissions {
+            // Some file systems have no permissions.
+            let _ = file.as_file().set_permissions(permissions);
+        }
+        file.write_all(contents)?;
+        file.as_file().sync_all()?;
+        file.persist(&path)?;
+        Ok(())
+    };
+    write().map_err(|e| write_error(path, &e))
 }
 
 /// Builds a write error with advice on fixing it.

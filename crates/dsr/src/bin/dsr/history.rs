@@ -2,6 +2,7 @@
 //! and import. `theme/js/answers/revisions.js` follows the same rules.
 
 use std::collections::BTreeMap;
+use std::hash::Hasher;
 
 /// Where an exercise or the progress folder stores its histories. `cargo learn export` includes an exercise's `kept/`.
 pub(crate) const FILE: &str = "kept/history.txt";
@@ -37,8 +38,7 @@ impl History {
 pub(crate) struct Histories(BTreeMap<String, String>);
 
 impl Histories {
-    pub(crate) fn parse(contents: Option<&[u8]>) -> Histories {
-        let text = String::from_utf8_lossy(contents.unwrap_or_default());
+    pub(crate) fn parse(text: &str) -> Histories {
         let lines = text.lines().filter_map(|line| line.split_once(": "));
         Histories(lines.map(|(file, hashes)| (file.into(), hashes.into())).collect())
     }
@@ -70,9 +70,19 @@ fn occurrences(hashes: &[String], hash: &str) -> usize {
 /// FNV-1a, ignoring a byte-order mark and carriage returns. A page served over plain HTTP cannot compute SHA-256.
 fn hash(contents: &[u8]) -> String {
     let contents = contents.strip_prefix("\u{feff}".as_bytes()).unwrap_or(contents);
-    let bytes = contents.iter().filter(|byte| **byte != b'\r');
-    let hash = bytes.fold(0xcbf2_9ce4_8422_2325_u64, |hash, byte| {
-        (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3)
-    });
-    format!("{hash:016x}")
+    let mut hasher = fnv::FnvHasher::default();
+    contents
+        .split(|byte| *byte == b'\r')
+        .for_each(|piece| hasher.write(piece));
+    format!("{:016x}", hasher.finish())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn hashes_match_the_stored_format() {
+        assert_eq!(hash("\u{feff}foo\rbar".as_bytes()), "85944171f73967e8");
+    }
 }

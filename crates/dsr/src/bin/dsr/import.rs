@@ -4,17 +4,16 @@
 
 use crate::archive::{self, Files};
 use crate::cli::Side;
-use crate::folder::Folder;
+use crate::folder::{self, Folder};
 use crate::history;
 use crate::merge::{Merged, merge};
+use crate::migrate;
 use crate::release::{self, MANIFEST, Version};
 use crate::summary;
 use anyhow::{Result, bail};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Exports from the first release have no version.
-const FIRST: Version = Version([0, 1, 0]);
 /// The same limit as the page's import.
 const MAX_PROSE_BYTES: usize = 1024 * 1024;
 
@@ -38,6 +37,7 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
             from.display()
         );
     }
+    let there = version_of(&files)?;
     let (mut imported, mut same, mut conflicts, mut unknown) = (0, 0, Vec::new(), BTreeSet::new());
     let (mut steps, mut replaced, mut declined) = (BTreeSet::new(), Vec::new(), Vec::new());
     let mut too_large = Vec::new();
@@ -73,7 +73,7 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
             Merged::Undecided(backup) => conflicts.push(backup),
         }
     }
-    let mut text = format!("Imported {}", dsr::plural(imported, "file"));
+    let mut text = format!("Imported {}", summary::files(imported));
     text += &match same {
         0 => ".\n".to_owned(),
         1 => "; 1 file was already up to date.\n".to_owned(),
@@ -113,10 +113,7 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
     if from.is_dir() {
         text += "\nOnly answers, worksheets, claims, reviews, their backups and your progress records are imported. Copy anything else, such as notes or tests, manually.\n";
     }
-    let (there, here) = (
-        version_of(&files),
-        folder.read(MANIFEST)?.and_then(|m| Version::from_manifest(&m)),
-    );
+    let here = folder.read(MANIFEST)?.and_then(|m| Version::from_manifest(&m));
     if here.is_some_and(|here| here < there) {
         text += &format!(
             "\nThese answers were written for release {there}, which is newer than this folder's release. They may not compile until you update the folder.\n"
@@ -163,17 +160,23 @@ fn from_folder(from: &Path) -> Result<Files> {
 /// bring back outdated questions.
 fn is_blank_form(name: &str, contents: &[u8]) -> bool {
     let is_form = release::as_answer(name).is_some_and(|(_, file)| !file.starts_with("src/"));
-    is_form && dsr::form::is_blank(contents)
+    let is_unwritten = |line: &str| {
+        ["#", "[", "design = ", "schema = "].iter().any(|s| line.starts_with(s))
+            || line.is_empty()
+            || line
+                .split_once(" = ")
+                .is_some_and(|(_, value)| ["[]", "\"\""].contains(&value))
+    };
+    is_form && str::from_utf8(contents).is_ok_and(|text| text.lines().all(is_unwritten))
 }
 
 /// The release that the answers were written for.
-fn version_of(files: &Files) -> Version {
-    let from_export = || {
-        let readme = String::from_utf8_lossy(files.get("README.txt")?);
-        readme
-            .lines()
-            .find_map(|line| Version::parse(line.strip_prefix("Release: ")?))
-    };
-    let from_folder = files.get(MANIFEST).and_then(|m| Version::from_manifest(m));
-    from_folder.or_else(from_export).unwrap_or(FIRST)
+fn version_of(files: &Files) -> Result<Version> {
+    if let Some(version) = files.get(MANIFEST).and_then(|m| Version::from_manifest(m)) {
+        return Ok(version);
+    }
+    let readme = files.get("README.txt").map_or(&[][..], Vec::as_slice);
+    let mut lines = folder::as_text(readme, "the imported README.txt")?.lines();
+    let named = lines.find_map(|line| Version::parse(line.strip_prefix("Release: ")?));
+    Ok(named.unwrap_or(migrate::UNNAMED_RELEASE))
 }

@@ -1,4 +1,4 @@
-//! Rebuilds the book's lab scripts from a compact archive, which stores each module raw, next to its script.
+//! Rebuilds the book's lab scripts from a release archive, which stores each module raw, next to its script.
 //!
 //! The modules share much of their code, which xz can only exploit before they are compressed individually.
 
@@ -11,14 +11,14 @@ const PLACEHOLDER: &str = "wasmGz: \"\"";
 /// RFC 1952: Deflate, with no file name, time or operating system.
 const GZIP_HEADER: [u8; 10] = [0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 0xff];
 
-/// Moves each `NAME.js.wasm` into `NAME.js`. Other archives have no such files, and are left unchanged.
+/// Moves each `NAME.js.wasm` into `NAME.js`. A bundle has no such files, and is left unchanged.
 pub(crate) fn embed_modules(files: &mut Files) -> Result<()> {
     let is_module = |name: &str| name.starts_with("book/assets/labs/") && name.ends_with(".js.wasm");
     let modules: Files = files.extract_if(.., |name, _| is_module(name)).collect();
     for (name, module) in modules {
         let damaged = || format!("the release has no script for {name}; download or pack it again");
         let script = files.get_mut(name.trim_end_matches(".wasm")).with_context(damaged)?;
-        let text = String::from_utf8_lossy(script);
+        let text = str::from_utf8(script).with_context(damaged)?;
         let (before, after) = text.split_once(PLACEHOLDER).with_context(damaged)?;
         *script = format!("{before}wasmGz: \"{}\"{after}", BASE64_STANDARD.encode(gzip(&module))).into();
     }

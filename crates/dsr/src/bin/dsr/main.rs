@@ -11,9 +11,11 @@ mod history;
 mod import;
 mod lab_scripts;
 mod merge;
+mod migrate;
 mod records;
 mod release;
 mod summary;
+mod zip;
 
 use anyhow::{Result, bail};
 use clap::Parser;
@@ -139,7 +141,7 @@ fn update(folder: &Folder, from: Option<&Path>) -> Result<()> {
     } else if count > 0 {
         say(&format!(
             "Restored {} missing from this folder (release {has}).\n",
-            dsr::plural(count, "file")
+            summary::files(count)
         ));
     } else if !finished {
         say(&format!(

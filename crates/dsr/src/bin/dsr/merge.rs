@@ -42,9 +42,11 @@ pub(crate) fn merge(folder: &Folder, files: &Files, home: &str, name: &str, pref
     let is_starter = our_hash == folder.content_hash(&format!("{home}/.starter/{file}"))?;
     let ours = ours.filter(|_| !is_starter);
     let history_file = format!("{home}/{}", history::FILE);
-    let mut histories = Histories::parse(folder.read(&history_file)?.as_deref());
+    let mut histories = Histories::parse(&folder.read_text(&history_file)?.unwrap_or_default());
     let local = histories.of(file, ours.as_deref());
-    let remote = Histories::parse(files.get(&history_file).map(Vec::as_slice)).of(file, Some(theirs));
+    let remote = files.get(&history_file).map_or(&[][..], Vec::as_slice);
+    let remote = folder::as_text(remote, format_args!("the imported {history_file}"))?;
+    let remote = Histories::parse(remote).of(file, Some(theirs));
     let has_diverged = !is_same && !remote.is_newer_than(&local) && !local.is_newer_than(&remote);
     let choice = OnceCell::new();
     let ask_once = || *choice.get_or_init(|| prefer.or_else(|| ask(name)));

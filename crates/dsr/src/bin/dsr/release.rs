@@ -30,7 +30,7 @@ impl Version {
 
     /// Reads the version from a workspace manifest.
     pub(crate) fn from_manifest(manifest: &[u8]) -> Option<Version> {
-        let text = String::from_utf8_lossy(manifest);
+        let text = str::from_utf8(manifest).ok()?;
         let (_, package) = text.split_once("[workspace.package]")?;
         let version = package.lines().find_map(|line| line.strip_prefix("version = "))?;
         Version::parse(version.split('"').nth(1)?)
@@ -105,7 +105,7 @@ impl Index {
         let version = head.strip_prefix(HEAD).and_then(Version::parse);
         let version = version.context("line 1 is corrupted")?;
         let hashes = lines.zip(2..).map(|(line, number)| {
-            let read = line.split_once(' ').filter(|(_, name)| archive::is_safe_path(name));
+            let read = line.split_once(' ').filter(|(_, name)| crate::zip::is_safe_path(name));
             let (content_hash, name) = read.with_context(|| format!("line {number} is corrupted"))?;
             Ok((name.to_owned(), content_hash.to_owned()))
         });

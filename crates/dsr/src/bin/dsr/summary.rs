@@ -89,6 +89,11 @@ pub(crate) fn for_update(folder: &Folder, change: &Change) -> Result<String> {
     Ok(text + &verdict_changes(folder, old, &answered)?)
 }
 
+/// `1 file`, `2 files`.
+pub(crate) fn files(count: usize) -> String {
+    format!("{count} {}", if count == 1 { "file" } else { "files" })
+}
+
 /// Formats a heading and a list, or nothing if the list is empty.
 pub(crate) fn line(heading: &str, names: impl IntoIterator<Item = String>) -> String {
     let names: Vec<String> = names.into_iter().collect();
@@ -100,8 +105,7 @@ pub(crate) fn line(heading: &str, names: impl IntoIterator<Item = String>) -> St
 
 /// The verdict changes to these steps in releases after `since`.
 pub(crate) fn verdict_changes(folder: &Folder, since: Version, steps: &BTreeSet<String>) -> Result<String> {
-    let changelog = folder.read("CHANGELOG.md")?.unwrap_or_default();
-    let changelog = String::from_utf8_lossy(&changelog);
+    let changelog = folder.read_text("CHANGELOG.md")?.unwrap_or_default();
     let found = changes(&changelog, since, steps);
     if found.is_empty() {
         return Ok(String::new());

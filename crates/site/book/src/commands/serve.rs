@@ -9,12 +9,15 @@ use crate::support::config;
 use crate::support::finding::Findings;
 use anyhow::Result;
 use cli_support::text::plural;
-use dsr::http::{Reply, Request, STATE};
-use dsr::server::{self, listen, open_browser};
+use dsr::port::listen;
+use dsr::response::{self, HTML, JAVASCRIPT, JSON, Response, StatusCode, Uri};
+use dsr::server::{self, STATE, open_browser};
 use std::net::TcpListener;
 use std::path::{Path, PathBuf};
 use std::sync::{Arc, Condvar, Mutex, RwLock, mpsc};
 use std::time::{Duration, SystemTime};
+// These are dependencies only for their features; see `Cargo.toml`.
+use {futures_core as _, hyper_util as _, tokio as _};
 
 /// The build status that open pages poll for.
 struct State {
@@ -139,13 +142,12 @@ pub(crate) fn serve(root: &Path, options: &server::Options, open: bool, cache: &
     Ok(())
 }
 
-/// Accepts connections in the background, one thread each.
+/// Accepts connections in the background.
 ///
 /// # Errors
-/// Fails if the thread cannot be spawned.
+/// Fails if the server cannot start.
 pub(crate) fn accept(listener: TcpListener, allowed_hosts: Vec<String>, shared: Arc<ServerState>) -> Result<()> {
-    let accept = move || server::accept(&listener, &allowed_hosts, move |request| reply(request, &shared));
-    std::thread::Builder::new().name("accept".into()).spawn(accept)?;
+    server::spawn(listener, allowed_hosts, move |uri| respond(uri, &shared))?;
     Ok(())
 }
 
@@ -201,25 +203,24 @@ pub(crate) fn error_text(e: &anyhow::Error) -> String {
     }
 }
 
-fn reply(request: &Request, shared: &ServerState) -> Reply {
-    match request.path() {
-        "/__book/reload.js" => Reply::new(
-            "200 OK",
-            "text/javascript; charset=utf-8",
-            include_str!("serve/reload.js"),
-        ),
+fn respond(uri: &Uri, shared: &ServerState) -> Response {
+    match uri.path() {
+        "/__book/reload.js" => response::new(StatusCode::OK, JAVASCRIPT, include_str!("serve/reload.js")),
         STATE => {
-            let seen = request.url.split_once("?seen=").map_or("", |(_, s)| s);
-            Reply::new("200 OK", "application/json", shared.wait(seen, Duration::from_secs(25)))
+            let seen = uri
+                .query()
+                .and_then(|query| query.strip_prefix("seen="))
+                .unwrap_or_default();
+            response::new(StatusCode::OK, JSON, shared.wait(seen, Duration::from_secs(25)))
         }
         _ => {
             let _no_swap = shared.swap.read();
-            let no_book = || Reply::new("503 Service Unavailable", "text/html; charset=utf-8", NO_BOOK);
-            let mut reply = server::file(&shared.folder, request).unwrap_or_else(no_book);
-            if reply.kind.starts_with("text/html") {
-                reply.body = with_reload(&reply.body);
+            let no_book = || response::new(StatusCode::SERVICE_UNAVAILABLE, HTML, NO_BOOK);
+            let mut response = dsr::files::get(&shared.folder, uri).unwrap_or_else(no_book);
+            if response::is_html(&response) {
+                add_reload_script(response.body_mut());
             }
-            reply
+            response
         }
     }
 }
@@ -230,11 +231,13 @@ const NO_BOOK: &str = "<!DOCTYPE html><html lang=\"en\"><head><meta charset=\"ut
     This page will reload automatically once you fix them.</p></main></body></html>";
 
 /// Injects the reload script as a same-origin file, which the content security policy allows.
-fn with_reload(page: &[u8]) -> Vec<u8> {
-    let page = String::from_utf8_lossy(page);
-    let at = page.rfind("</body>").unwrap_or(page.len());
-    let (before, after) = page.split_at(at);
-    format!("{before}<script src=\"/__book/reload.js\" defer></script>{after}").into_bytes()
+fn add_reload_script(page: &mut Vec<u8>) {
+    const END: &[u8] = b"</body>";
+    let at = page
+        .windows(END.len())
+        .rposition(|tag| tag == END)
+        .unwrap_or(page.len());
+    page.splice(at..at, *b"<script src=\"/__book/reload.js\" defer></script>");
 }
 
 #[cfg(test)]

@@ -41,7 +41,7 @@ fn only_html_gets_the_reload_script() {
     );
     let css = get(address, "/x.css", "localhost");
     assert!(
-        css.contains("Content-Type: text/css") && css.ends_with("body{}"),
+        css.contains("content-type: text/css") && css.ends_with("body{}"),
         "{css}"
     );
     assert!(get(address, "/__book/reload.js", "localhost").contains("/__book/state"));
@@ -55,7 +55,7 @@ fn missing_and_forbidden_paths_are_rejected() {
     assert!(get(address, "/../Cargo.toml", "localhost").starts_with("HTTP/1.1 404"));
     assert!(get(address, "/", "evil.example").starts_with("HTTP/1.1 403"));
     assert!(request(address, "POST / HTTP/1.1\r\nHost: localhost\r\n\r\n").starts_with("HTTP/1.1 405"));
-    assert!(get(address, "/sub", "localhost").contains("\r\nLocation: /sub/\r\n"));
+    assert!(get(address, "/sub", "localhost").contains("\r\nlocation: /sub/\r\n"));
     let head = request(address, "HEAD / HTTP/1.1\r\nHost: localhost\r\n\r\n");
     assert!(head.starts_with("HTTP/1.1 200") && head.ends_with("\r\n\r\n"), "{head}");
 }

@@ -3,14 +3,8 @@
 use anyhow::{Context, Result};
 use std::path::{Path, PathBuf};
 
-/// Any of these identifies a root. Clones of 0.14.0 and earlier have the second, and an interrupted `dsr new` may have
-/// left only the last.
-const MARKERS: &[&str] = &[
-    "crates/terminal/learn/Cargo.toml",
-    "crates/learn/Cargo.toml",
-    ".dsr/release",
-    ".dsr/next",
-];
+/// Any of these identifies a root. An interrupted `dsr new` may have left only the last.
+const MARKERS: &[&str] = &["crates/terminal/learn/Cargo.toml", ".dsr/release", ".dsr/next"];
 
 /// Searches upwards from the current directory, then from where this program was compiled.
 ///
@@ -51,14 +45,14 @@ mod tests {
 
     #[test]
     fn the_root_is_found_from_any_folder_below_it() {
-        for learn in ["crates/terminal/learn", "crates/learn"] {
-            let clone = tempfile::tempdir().unwrap();
-            let deep = clone.path().join("exercises/02-x/src");
+        for marker in MARKERS {
+            let root = tempfile::tempdir().unwrap();
+            let (deep, marker) = (root.path().join("exercises/02-x/src"), root.path().join(marker));
             std::fs::create_dir_all(&deep).unwrap();
             assert_eq!(above(&deep), None);
-            std::fs::create_dir_all(clone.path().join(learn)).unwrap();
-            std::fs::write(clone.path().join(learn).join("Cargo.toml"), "").unwrap();
-            assert_eq!(above(&deep).as_deref(), Some(clone.path()));
+            std::fs::create_dir_all(marker.parent().unwrap()).unwrap();
+            std::fs::write(marker, "").unwrap();
+            assert_eq!(above(&deep).as_deref(), Some(root.path()));
         }
     }
 }
