@@ -29,13 +29,11 @@ pub(super) fn write(files: &Files, preset: u32) -> Result<Vec<u8>> {
 pub(super) fn read(compressed: &[u8]) -> Result<Files> {
     let mut bytes = Vec::new();
     XzReader::new(compressed, false).read_to_end(&mut bytes)?;
-    let zip = rawzip::ZipArchive::from_slice(&bytes)?;
     let mut files = Files::new();
-    for entry in zip.entries() {
-        let entry = entry?;
-        let name = String::from_utf8_lossy(entry.file_path().as_ref()).into_owned();
-        files.insert(name, zip.get_entry(entry.wayfinder())?.data().to_vec());
-    }
+    cli_support::unzip::for_each(&bytes, bytes.len(), |name, contents, _| {
+        files.insert(name.into(), contents?);
+        Ok(())
+    })?;
     Ok(files)
 }
 

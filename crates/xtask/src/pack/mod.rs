@@ -60,9 +60,6 @@ pub(crate) struct Args {
     /// Write nothing, and fail unless dsr embeds exactly these files
     #[arg(long, conflicts_with = "file")]
     check: bool,
-    /// Make FILE as small as the embedded archive; its labs then need a dsr newer than 0.9.0
-    #[arg(long, requires = "file")]
-    compact: bool,
     /// Compress FILE lightly, which is quicker
     #[arg(long, requires = "file")]
     fast: bool,
@@ -87,9 +84,7 @@ pub(crate) fn run(sh: &Shell, args: &Args) -> Result<()> {
     files.insert("Cargo.toml".into(), manifest.into());
     files.insert("Cargo.lock".into(), lock_file.into());
     files.extend(built_book(sh, args)?);
-    if args.compact || args.file.is_none() {
-        lab_scripts::extract_modules(&mut files)?;
-    }
+    lab_scripts::extract_modules(&mut files)?;
     reject_local_paths(sh, &files)?;
 
     let embedded = archive::read(&sh.read_binary_file(EMBEDDED_ARCHIVE)?)?;
