@@ -73,7 +73,7 @@ jobs:
           [ "$(cargo run --quiet --locked --package dsr -- --version)" = "dsr ${GITHUB_REF_NAME#v}" ]
           cargo xtask pack --check
       # The committed archive has no address. This one's book links to this repository's downloads and issues.
-      - run: cargo xtask pack --compact target/workbook.zip.xz
+      - run: cargo xtask pack target/workbook.zip.xz
       - uses: actions/upload-artifact@v7
         with:
           name: archive

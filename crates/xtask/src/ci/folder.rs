@@ -36,7 +36,7 @@ pub(super) fn pack(sh: &Shell, coverage: Coverage) -> Result<()> {
     book::use_built_labs(sh);
     let (xtask, (_, archive)) = (std::env::current_exe()?, artifacts(sh));
     let fast = (coverage == Coverage::Sample).then_some("--fast");
-    Ok(cmd!(sh, "{xtask} pack --compact {fast...} {archive}").run()?)
+    Ok(cmd!(sh, "{xtask} pack {fast...} {archive}").run()?)
 }
 
 /// After an update, a folder from any release must equal a new folder, and still contain the learner's answer.

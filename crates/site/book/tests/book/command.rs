@@ -376,11 +376,10 @@ fn the_server_reuses_the_book_until_an_input_or_a_built_file_changes() {
 fn mdbooks_default_template_is_unchanged() {
     let dir = tempfile::tempdir().unwrap();
     mdbook::MDBook::init(dir.path()).copy_theme(true).build().unwrap();
-    let mut hash = cli_support::hash::Fnv128::default();
-    hash.write(&std::fs::read(dir.path().join("theme/index.hbs")).unwrap());
+    let template = std::fs::read(dir.path().join("theme/index.hbs")).unwrap();
     assert_eq!(
-        hash.hex(),
-        "b2e94aabb3bf41b518b22a4c7c78aeac",
+        cli_support::hash::fnv64(&template),
+        "45cee6a5c825f23c",
         "mdBook’s index.hbs changed: compare it with theme/index.hbs"
     );
 }

@@ -5,7 +5,7 @@ use crate::directives::site::Site;
 use crate::support::finding::Findings;
 use crate::support::html::{Tag, Token};
 use crate::support::markdown;
-use dsr::http::percent_decode;
+use dsr::files::percent_decode;
 
 /// Checks every URL on a page and returns how many there are.
 pub(super) fn check(book: &BuiltBook, page: &HtmlPage, tokens: &[Token<'_>], site: &Site, all: &mut Findings) -> usize {
