@@ -157,7 +157,7 @@ class Lab extends HTMLElement {
   }
 
   takeFocus() {
-    this.querySelector('.goal h3, .lab-board :is(select, input), .scene').focus({ preventScroll: true });
+    this.querySelector('.goal h3, .lab-board :is(select, input), .lab-scenario').focus({ preventScroll: true });
   }
 
   // A lab that has a goal opens on it, unless the address names a run.

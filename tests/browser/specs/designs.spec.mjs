@@ -42,7 +42,7 @@ async function expectResultOnFirstScreen(page) {
 
 /** Runs every scenario, and leaves the last one in the URL. @param {Page} page @param {string} number */
 async function expectScenarios(page, number) {
-  const scenarios = await page.locator('[data-scene]').all();
+  const scenarios = await page.locator('[data-scenario]').all();
   expect.soft(scenarios.length).toBeGreaterThanOrEqual(3);
   expect.soft(scenarios.length).toBeLessThanOrEqual(5);
   let predictionsShown = 0;
@@ -50,7 +50,7 @@ async function expectScenarios(page, number) {
     const name = await scenario.innerText();
     await scenario.click();
     await labReaches(page, 'complete');
-    await expect(page.locator('[data-scene][aria-pressed=true]')).toHaveText([name]);
+    await expect(page.locator('[data-scenario][aria-pressed=true]')).toHaveText([name]);
     await expect(page.locator('.lab-changed'), name).toHaveText(/.{6}/);
     await expect(page.locator('.lab-how'), name).toHaveText(/\.$/);
     predictionsShown += await page.locator('.lab-own:not([hidden]) dd').count();

@@ -55,12 +55,12 @@ for (const { path, number } of SAMPLE_LABS) {
     });
 
     await test.step('Enter chooses a scenario', async () => {
-      const initial = await page.locator('.scene[aria-pressed=true]').getAttribute('data-scene');
-      await tabTo(page, '.scene:not([aria-pressed=true])');
+      const initial = await page.locator('.lab-scenario[aria-pressed=true]').getAttribute('data-scenario');
+      await tabTo(page, '.lab-scenario:not([aria-pressed=true])');
       await page.keyboard.press('Enter');
-      await expect(page.locator('.scene:focus')).toHaveAttribute('aria-pressed', 'true');
+      await expect(page.locator('.lab-scenario:focus')).toHaveAttribute('aria-pressed', 'true');
       // Another scenario may hide the controls that the next steps need.
-      await page.locator(`[data-scene="${initial}"]`).click();
+      await page.locator(`[data-scenario="${initial}"]`).click();
       await labReaches(page, 'complete');
     });
 

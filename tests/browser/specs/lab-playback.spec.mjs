@@ -57,7 +57,7 @@ function misplacedParts(stage) {
 async function expectProjectorView(page, hasDiagram) {
   const QUESTION = 'What do you think will happen?';
   const [dialog, outcome] = [page.locator('dialog[open]'), page.locator('.lab-projector-outcome')];
-  const scenario = page.locator('.lab-scenes [aria-pressed=true]');
+  const scenario = page.locator('.lab-scenarios [aria-pressed=true]');
   const first = await scenario.innerText();
   await control(page, 'Present').press('Enter');
   await expect(dialog.locator('.player')).toBeVisible();

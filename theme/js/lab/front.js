@@ -1,7 +1,7 @@
 // A lab's front panel: scenario buttons, each policy's headline result, a one-sentence outcome, the main figure and
 // the main parameters. widgets.js creates it when the lab unlocks, and puts everything else below it.
 //
-// A scenario button's `data-scene` is the name that `cargo learn lab NN --scenario` takes, and `data-knobs` has its
+// A scenario button's `data-scenario` is the name that `cargo learn lab NN --scenario` takes, and `data-knobs` has its
 // settings. The lab's `data-result` and `data-figure` name the first policy's headline result and the figure beside it.
 import { make } from '../common/make.js';
 import * as typed from '../common/typed.js';
@@ -26,9 +26,9 @@ import { formatNumber } from './knob.js';
  * The worker's summary of a run, for this panel.
  * @typedef {object} Glance
  * @property {string[]} sides each side's name
- * @property {string} says the caption for the headline results
- * @property {string} how the outcome in one sentence
- * @property {string[]} idle the parameters that have no effect on this run
+ * @property {string} text the caption for the headline results
+ * @property {string} summary the outcome in one sentence
+ * @property {string[]} inactive_knobs the parameters that have no effect on this run
  * @property {Fact[]} answers the results that the worksheet asks the reader to predict
  */
 
@@ -93,12 +93,12 @@ export class FrontPanel {
     this.predictions = make('dl', { className: 'lab-own', hidden: true });
     this.view = make('div', { className: 'lab-view' });
     this.changeStatus = make('p', { className: 'lab-changed', role: 'status' });
-    this.scenarioButtons = /** @type {HTMLButtonElement[]} */ ([...lab.box.querySelectorAll('[data-scene]')]);
+    this.scenarioButtons = /** @type {HTMLButtonElement[]} */ ([...lab.box.querySelectorAll('[data-scenario]')]);
     for (const button of this.scenarioButtons) {
       button.disabled = false;
       button.onclick = () => this.applyScenario(button);
     }
-    lab.box.querySelector('.lab-scenes')?.after(this.changeStatus);
+    lab.box.querySelector('.lab-scenarios')?.after(this.changeStatus);
     const form = lab.box.querySelector('.lab-form');
     form.replaceChildren(make('div', { className: 'knobs' }, ...knobsIn('front').map(knob => knob.el)));
     this.el = make(
@@ -178,15 +178,15 @@ export class FrontPanel {
     });
     this.sides.forEach(({ name, caption }, i) => {
       if (name) name.textContent = glance.sides[i] ?? '';
-      caption.textContent = glance.says;
+      caption.textContent = glance.text;
     });
-    this.outcome.textContent = pending || glance.how;
+    this.outcome.textContent = pending || glance.summary;
     const mainIndex = Math.max(
       0,
       picture.figures.findIndex(figure => figure.key === this.figureKey),
     );
     this.view.replaceChildren(...figures.slice(mainIndex, mainIndex + 1));
-    for (const knob of this.lab.knobs) knob.el.hidden = glance.idle.includes(knob.name);
+    for (const knob of this.lab.knobs) knob.el.hidden = glance.inactive_knobs.includes(knob.name);
     this.showPredictions(pending ? [] : glance.answers);
     return figures.filter((_, i) => i !== mainIndex);
   }

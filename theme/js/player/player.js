@@ -20,7 +20,7 @@ import { Stage } from './stage.js';
 
 /**
  * @typedef {object} Source
- * @property {() => Promise<{end: number, trouble?: number | null}>} fetchLength `trouble` is the first fault's start
+ * @property {() => Promise<{end: number, fault_start?: number | null}>} fetchLength `fault_start` is the first fault's start
  * @property {(from: number, until: number) => Promise<Segment[]>} fetchSegments returns one segment per side
  * @property {() => void} [close] frees a live simulation
  */
@@ -191,7 +191,7 @@ class Player {
    */
   async begin(faultWindow = [], startTime = undefined) {
     const length = await this.source.fetchLength();
-    const faultStart = faultWindow[0] ?? length.trouble ?? undefined;
+    const faultStart = faultWindow[0] ?? length.fault_start ?? undefined;
     this.faultButton.hidden = faultStart === undefined;
     this.faultWindow = faultWindow;
     this.faultStart = faultStart ?? 0;

@@ -3,7 +3,7 @@ import { button, make } from '../common/make.js';
 
 export class SystemTabs {
   selected = '';
-  bar = make('div', { className: 'lab-scenes' });
+  bar = make('div', { className: 'lab-scenarios' });
   #tabs;
   #onSelect;
 
@@ -16,7 +16,7 @@ export class SystemTabs {
     this.#tabs = Object.entries(panels).map(([label, panel]) => ({
       label,
       panel,
-      button: button(label, () => this.select(label), 'scene'),
+      button: button(label, () => this.select(label), 'lab-scenario'),
     }));
     this.bar.append(...this.#tabs.map(tab => tab.button));
     this.element = make('div', { className: 'own-main' }, this.bar, ...Object.values(panels));

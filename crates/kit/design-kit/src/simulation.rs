@@ -58,6 +58,6 @@ impl<N: Node> Playable for Simulation<N> {
 
     fn length(&self) -> Length {
         let fault_times = self.sim.scheduled_faults().iter().map(|fault| fault.from.as_secs());
-        Length { end: self.now().as_secs(), trouble: fault_times.min_by(f64::total_cmp) }
+        Length { end: self.now().as_secs(), fault_start: fault_times.min_by(f64::total_cmp) }
     }
 }

@@ -16,10 +16,8 @@ pub struct Lab {
     /// Every knob, settings first.
     pub knobs: Vec<Knob>,
     /// Named scenarios.
-    #[serde(rename = "scenes")]
     pub scenarios: Vec<LabScenario>,
     /// The knobs that differ from their defaults, or why a requested setting is invalid.
-    #[serde(rename = "turned")]
     pub overrides: Result<Vec<Override>, String>,
 }
 

@@ -55,7 +55,6 @@ pub struct Form {
     /// The headline result and the figure beside it.
     pub result: [String; 2],
     /// Named scenarios.
-    #[serde(rename = "scenes")]
     pub scenarios: Vec<LabScenario>,
 }
 

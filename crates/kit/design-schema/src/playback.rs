@@ -43,7 +43,7 @@ pub struct Length {
     /// The time reached so far, which is final once the run ends.
     pub end: f64,
     /// The start of the first injected fault, if any.
-    pub trouble: Option<f64>,
+    pub fault_start: Option<f64>,
 }
 
 /// A machine, or one of its stations, such as a disk or worker pool.

@@ -1,7 +1,7 @@
 //! Reads solutions and pages on demand in a `dsr new` folder, where they are zipped to keep them out of search results.
 
-use anyhow::{Context, Result, ensure};
-use cli_support::files;
+use anyhow::{Context, Result};
+use cli_support::{files, unzip};
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -10,6 +10,8 @@ use workbook::steps::Entry;
 use workbook::workspace::Workspace;
 
 const ZIP: &str = ".dsr/solutions.zip";
+/// The most that a release may unpack to.
+const MAX_BYTES: usize = 500_000_000;
 
 /// File contents by destination path.
 pub(crate) type Packed = BTreeMap<PathBuf, Vec<u8>>;
@@ -29,25 +31,15 @@ pub(crate) fn matching(workspace: &Workspace, wanted: impl Fn(&Path) -> bool) ->
     let Some(zip) = files::read_if_exists(&workspace.root.join(ZIP))? else {
         return Ok(Packed::new());
     };
-    let read = || {
-        let zip = rawzip::ZipArchive::from_slice(&zip)?;
-        let mut packed = Packed::new();
-        for file in zip.entries() {
-            let file = file?;
-            let name = PathBuf::from(file.file_path().try_normalize()?.as_ref());
-            if wanted(&name) {
-                // The entries are not compressed.
-                let contents = zip.get_entry(file.wayfinder())?.data();
-                ensure!(
-                    rawzip::crc32(contents) == file.crc32(),
-                    "a file in the archive failed its checksum"
-                );
-                packed.insert(workspace.root.join(name), contents.to_vec());
-            }
+    let mut packed = Packed::new();
+    unzip::for_each(&zip, MAX_BYTES, |name, contents, _| {
+        if wanted(Path::new(name)) {
+            packed.insert(workspace.root.join(name), contents?);
         }
-        Ok(packed)
-    };
-    read().with_context(|| format!("{ZIP} is damaged; delete it and run `dsr update` to restore it"))
+        Ok(())
+    })
+    .with_context(|| format!("{ZIP} is damaged; delete it and run `dsr update` to restore it"))?;
+    Ok(packed)
 }
 
 /// Writes the files, backing up any that differ in case they contain notes.

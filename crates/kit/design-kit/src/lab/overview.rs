@@ -84,13 +84,10 @@ pub struct Headline {
     /// The names of the two sides.
     pub sides: Vec<String>,
     /// The words after the headline number.
-    #[serde(rename = "says")]
     pub text: &'static str,
     /// The outcome in one sentence.
-    #[serde(rename = "how")]
     pub summary: String,
     /// The knobs that have no effect with the current settings.
-    #[serde(rename = "idle")]
     pub inactive_knobs: Vec<&'static str>,
     /// The worksheet answers that this run gives.
     pub answers: Vec<Fact>,

@@ -35,7 +35,7 @@ pub fn record_if_capturing(runs: &mut [&mut dyn Playable]) {
     let Some(Capture { from, .. }) = CAPTURE.take() else {
         return;
     };
-    let fault_times = runs.iter().filter_map(|run| run.length().trouble);
+    let fault_times = runs.iter().filter_map(|run| run.length().fault_start);
     let start = from.or(fault_times.min_by(f64::total_cmp)).unwrap_or(1.0);
     let segments = record_to_end(runs, Time::from_ms_f64(1e3 * start));
     CAPTURE.set(Some(Capture { from, segments }));

@@ -63,7 +63,7 @@ function whereToRun(what, id, siteUrl) {
 async function labStill(source, lab, siteUrl) {
   const figures = await runLab(lab);
   const title = one(source, 'h3');
-  const scenarios = all(source, '.scene').map(scene => scene.textContent);
+  const scenarios = all(source, '.lab-scenario').map(button => button.textContent);
   const settings = /** @type {any[]} */ (lab.knobs)
     .filter(knob => !knob.el.hidden)
     .map(knob => `${knob.label}: ${knob.text()}`);

@@ -14,31 +14,16 @@ const STANDARD_LOCATIONS: [&str; 3] = [
 ];
 
 /// The Chromium to render with: `$CHROMIUM`, one on the path, or one in a standard location.
+///
+/// This doesn't run it, because on Windows even `--version` opens a window and waits for it to close.
 pub(crate) fn find_chromium() -> Option<PathBuf> {
     if let Some(named) = std::env::var_os("CHROMIUM") {
         return Some(named.into());
     }
     ["chromium", "google-chrome", "chromium-browser", "chrome.exe"]
-        .iter()
-        .flat_map(on_path)
-        .chain(STANDARD_LOCATIONS.map(PathBuf::from))
-        .find(|program| program.is_file())
-}
-
-/// The file that `program` names, as a path or on the `PATH`. This doesn't run it, because on Windows even `--version`
-/// opens a window and waits for it to close.
-pub(crate) fn locate(program: &Path) -> Option<PathBuf> {
-    let with_extension = program.with_added_extension(std::env::consts::EXE_EXTENSION);
-    [program, &with_extension]
         .into_iter()
-        .flat_map(|name| std::iter::once(name.to_path_buf()).chain(on_path(name)))
-        .find(|path| path.is_file())
-}
-
-/// The places where `name` could be on the `PATH`.
-fn on_path(name: impl AsRef<Path>) -> impl Iterator<Item = PathBuf> {
-    let folders: Vec<_> = std::env::split_paths(&std::env::var_os("PATH").unwrap_or_default()).collect();
-    folders.into_iter().map(move |folder| folder.join(&name))
+        .chain(STANDARD_LOCATIONS)
+        .find_map(|program| which::which(program).ok())
 }
 
 /// The timeout for rendering one page, which may hold a whole day's slides.
@@ -126,20 +111,6 @@ pub(crate) fn render(chromium: &Path, page: &Path, part: &str, format: Format, o
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    #[test]
-    fn a_browser_is_found_without_running_it() {
-        let folder = tempfile::tempdir().unwrap();
-        let program = folder.path().join("chrome.exe");
-        assert_eq!(locate(&program), None);
-        fs::write(&program, "not executable").unwrap();
-        assert_eq!(locate(&program), Some(program));
-    }
-
-    #[test]
-    fn a_bare_name_becomes_a_path() {
-        assert!(locate(Path::new("cargo")).unwrap().is_file());
-    }
 
     #[test]
     fn a_windows_path_keeps_its_drive() {

@@ -41,7 +41,7 @@ pub(crate) fn export(root: &Path, options: &Options, build: impl FnOnce() -> Res
             folder.display()
         );
     }
-    let chromium = chromium::find_chromium().and_then(|program| chromium::locate(&program));
+    let chromium = chromium::find_chromium().and_then(|program| which::which(program).ok());
     let missing = missing_tools(root, node_version(), chromium.is_some());
     let Some(chromium) = chromium.filter(|_| missing.is_empty()) else {
         bail!("exporting needs tools that were not found:\n  {}", missing.join("\n  "));

@@ -76,7 +76,7 @@ fn goal_data(cx: &Cx<'_>, page: &mut Page, design: &Entry, form: &Form) -> Resul
 fn scenarios(lab: &Form) -> String {
     let button = |s: &design_schema::page::LabScenario| {
         format!(
-            "<button type=\"button\" class=\"scene\" data-scene=\"{}\" data-knobs=\"{}\" disabled>{}</button>",
+            "<button type=\"button\" class=\"lab-scenario\" data-scenario=\"{}\" data-knobs=\"{}\" disabled>{}</button>",
             escape(&s.key),
             escape(&s.knobs.join("&")),
             escape(&s.name)
@@ -87,7 +87,7 @@ fn scenarios(lab: &Form) -> String {
     }
     let buttons: Vec<String> = lab.scenarios.iter().map(button).collect();
     format!(
-        "<div class=\"lab-scenes\" role=\"group\" aria-label=\"Scenarios\">{}</div>",
+        "<div class=\"lab-scenarios\" role=\"group\" aria-label=\"Scenarios\">{}</div>",
         buttons.join(" ")
     )
 }
