@@ -37,6 +37,8 @@ pub mod faults;
 #[doc(hidden)]
 pub mod format;
 #[doc(hidden)]
+pub mod migrate;
+#[doc(hidden)]
 pub mod overload;
 #[doc(hidden)]
 pub mod page;

@@ -13,7 +13,7 @@
 
 pub mod call_list;
 mod charts;
-mod draft;
+pub(crate) mod draft;
 mod evaluation;
 mod form;
 mod import;

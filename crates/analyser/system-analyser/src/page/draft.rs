@@ -3,10 +3,10 @@
 mod entry;
 mod references;
 mod removal;
-mod upgrade;
 
 use super::call_list::{self, Step, field_text};
 use crate::description::USERS;
+use crate::migrate;
 use crate::read::MAX_COMPONENTS;
 use serde::Deserialize;
 use toml_edit::{Decor, DocumentMut, InlineTable, Item, Key, RawString, Table, TableLike, Value};
@@ -17,7 +17,7 @@ const CALL_KEYS: [&str; 3] = ["calls", "backend", "consumer"];
 /// How the form shows a route's empty list of calls, because an empty field means the component's own list.
 const NO_CALLS: &str = "none";
 
-pub(super) struct Draft(DocumentMut);
+pub(crate) struct Draft(DocumentMut);
 
 /// An edit made in the form. A path holds the segments of a dotted key.
 #[derive(Deserialize)]
@@ -48,7 +48,7 @@ impl Draft {
     /// Parses a description, replacing old names with current ones.
     pub(super) fn of(text: &str) -> Option<Draft> {
         let mut draft = Draft(judge::text::plain_blanks(text).parse().ok()?);
-        draft.upgrade();
+        migrate::draft::upgrade(&mut draft);
         Some(draft)
     }
 
@@ -56,7 +56,7 @@ impl Draft {
         self.0.to_string()
     }
 
-    pub(super) fn get(&self, path: &[&str]) -> Option<&Item> {
+    pub(crate) fn get(&self, path: &[&str]) -> Option<&Item> {
         path.iter()
             .try_fold(self.0.as_item(), |item, name| item.as_table_like()?.get(name))
     }
@@ -77,12 +77,12 @@ impl Draft {
             .collect()
     }
 
-    fn owned_names(&self, path: &[&str]) -> Vec<String> {
+    pub(crate) fn owned_names(&self, path: &[&str]) -> Vec<String> {
         self.names(path).into_iter().map(String::from).collect()
     }
 
     /// The text of a key's form field.
-    pub(super) fn field(&self, path: &[&str]) -> String {
+    pub(crate) fn field(&self, path: &[&str]) -> String {
         match (path, &self.value_at(path)) {
             (_, None) => String::new(),
             (["route", _, "component", _, "calls"], Some(Value::Array(list))) if list.is_empty() => NO_CALLS.into(),
@@ -93,7 +93,7 @@ impl Draft {
         }
     }
 
-    pub(super) fn kind(&self, component: &str) -> &str {
+    pub(crate) fn kind(&self, component: &str) -> &str {
         self.get(&["component", component, "kind"])
             .and_then(Item::as_str)
             .map_or("service", str::trim)
@@ -226,7 +226,7 @@ impl Draft {
         Some(table)
     }
 
-    fn set(&mut self, path: &[&str], value: Option<Value>) {
+    pub(crate) fn set(&mut self, path: &[&str], value: Option<Value>) {
         let Some((word, above)) = path.split_last() else { return };
         if value.is_none() && self.get(path).is_none() {
             return;
@@ -290,7 +290,7 @@ impl Draft {
     }
 
     /// Renames in place. Order matters, because users call the first component.
-    fn rename(&mut self, above: &[&str], old: &str, new: &str) {
+    pub(crate) fn rename(&mut self, above: &[&str], old: &str, new: &str) {
         let is_there = self.get(&[above, &[old]].concat()).is_some();
         let Some(table) = is_there.then(|| self.table(above)).flatten() else {
             return;

@@ -4,7 +4,7 @@ use super::table::{Entry, NumberField};
 use super::vocabulary::{FAULT_KEYS, FAULT_KINDS};
 use super::{DescriptionError, MANY, RATE, TIME, TIMES, slo};
 use crate::description::{Fault, FaultKind, FaultTarget, Kind, Slo, System};
-use crate::format;
+use crate::{format, migrate};
 
 /// Default durations, in seconds.
 const DURATION: f64 = 20.0;
@@ -64,13 +64,10 @@ pub fn keys_of(kind: &str) -> &'static [&'static str] {
 
 fn check_keys_apply(table: &Entry<'_>, kind: &str) -> Result<(), DescriptionError> {
     let keys = keys_of(kind);
-    // Released versions ignored these keys where they had no effect, so their old names must stay valid.
-    let was_ignored =
-        |entry: &Entry<'_>| entry.has_old_name() && ["duration", "factor", "latency"].contains(&entry.name);
     match table
         .entries()?
         .iter()
-        .find(|entry| !keys.contains(&entry.name) && !was_ignored(entry))
+        .find(|entry| !keys.contains(&entry.name) && !migrate::is_valid_in_any_fault(entry.spelt_name()))
     {
         Some(entry) => Err(entry.error(format!(
             "this key does not apply to a “{kind}” fault, whose keys are: {}",

@@ -1,6 +1,7 @@
 //! Suggests fixes for syntax errors and unknown keys.
 
 use super::vocabulary::{KINDS, Scope, call_keys, component_keys};
+use crate::migrate;
 
 /// Common names for our keys, as (names, key, advice). These take precedence over spelling suggestions, because the
 /// closest spelling can mean something else: `median` is not `mean`.
@@ -218,13 +219,8 @@ pub(super) fn invalid_key(typed: &str, scope: Scope, known: &[&str]) -> String {
     if name.ends_with(|c: char| c.is_ascii_digit()) && !known.contains(&name.as_str()) {
         return format!("unknown key; expected one of: {}", known.join(", "));
     }
-    // A misspelt old name leads to the current one.
-    let mut renamed = scope.renamed().filter(|(current, _)| known.contains(current));
-    let meant = renamed.find(|(_, old)| strsim::damerau_levenshtein(&name, old) <= usize::from(old.len() > 3));
-    format!(
-        "unknown key; {}",
-        closest(meant.map_or(typed, |(current, _)| current), known)
-    )
+    let meant = migrate::misspelt_key(scope, &name, known).unwrap_or(typed);
+    format!("unknown key; {}", closest(meant, known))
 }
 
 /// Says where a key belongs, if it is valid in another table or for another kind of component.

@@ -1,7 +1,8 @@
 //! Typed access to TOML values, tracking each one's key path and line number for error messages.
 
-use super::vocabulary::{self, Scope};
+use super::vocabulary::Scope;
 use super::{DescriptionError, hints};
+use crate::migrate;
 use std::cell::RefCell;
 use std::ops::RangeInclusive;
 use toml::Spanned;
@@ -69,7 +70,7 @@ impl<'a> Entry<'a> {
         }
     }
 
-    /// This table, accepting the old key names of `scope`.
+    /// This table, with its keys read as those of `scope`.
     pub(super) fn in_scope(&self, scope: Scope) -> Entry<'a> {
         Entry { scope, ..self.clone() }
     }
@@ -79,9 +80,9 @@ impl<'a> Entry<'a> {
         Entry { base: Some(Box::new(base.clone())), ..self.clone() }
     }
 
-    /// Whether the file uses an old name for this key.
-    pub(super) fn has_old_name(&self) -> bool {
-        self.spelling.rsplit('.').next() != Some(self.name)
+    /// `name` as the file spells it.
+    pub(super) fn spelt_name(&self) -> &str {
+        self.spelling.rsplit('.').next().unwrap_or_default()
     }
 
     pub(super) fn error(&self, what: impl std::fmt::Display) -> DescriptionError {
@@ -90,7 +91,7 @@ impl<'a> Entry<'a> {
     }
 
     fn inner(&self, spelling: &'a str, value: Option<&'a Spanned<DeValue<'a>>>) -> Entry<'a> {
-        let name = self.scope.current_name(spelling);
+        let name = migrate::current_name(self.scope, spelling);
         let dot = if self.key.is_empty() { "" } else { "." };
         let line = value.map_or(self.line, |value| self.file.line(value.span().start));
         Entry {
@@ -116,7 +117,7 @@ impl<'a> Entry<'a> {
     pub(super) fn get(&self, word: &'a str) -> Option<Entry<'a>> {
         let own = |spelling| Some(self.inner(spelling, Some(self.as_table()?.get(spelling)?)));
         own(word)
-            .or_else(|| own(self.scope.old_name(word)?))
+            .or_else(|| own(migrate::old_name(self.scope, word)?))
             .or_else(|| self.base.as_ref()?.get(word))
     }
 
@@ -155,11 +156,7 @@ impl<'a> Entry<'a> {
                 return Err(entry.error(hints::invalid_key(entry.name, self.scope, words)));
             }
             if let Some(first) = entries[..i].iter().find(|other| other.name == entry.name) {
-                let (name, old) = (entry.name, self.scope.old_name(entry.name).unwrap_or_default());
-                return Err(entry.error(format!(
-                    "`{old}` is the old name of `{name}`, and line {} uses the other one; use only `{name}`",
-                    first.line
-                )));
+                return Err(entry.error(migrate::both_names(self.scope, entry.name, first.line)));
             }
         }
         Ok(())
@@ -257,7 +254,7 @@ impl<'a> Entry<'a> {
             return Ok(of[0].1);
         };
         let text = entry.text()?;
-        let value = vocabulary::current_value(word, &text).trim();
+        let value = migrate::current_value(word, &text).trim();
         let chosen = of.iter().find(|(name, _)| *name == value);
         chosen.map(|(_, option)| *option).ok_or_else(|| {
             entry.error(format!(

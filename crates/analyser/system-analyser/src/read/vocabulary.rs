@@ -1,7 +1,6 @@
-//! The keys of each table, and the older names that are still accepted for keys and values.
+//! The keys of each table.
 
-/// The kind of table that a key is in. One old name can have several meanings: `copies` is `replicas` in a store, but
-/// `quorum` in a call.
+/// The kind of table that a key is in.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Scope {
     Top,
@@ -12,7 +11,7 @@ pub enum Scope {
     Call,
     Shared,
     Fault,
-    /// A table whose keys are the user's own names, or have never been renamed.
+    /// Any other table, such as one whose keys are the user's own names.
     Other,
 }
 
@@ -132,56 +131,6 @@ pub fn call_keys(caller: Option<&str>, callee: &str) -> Vec<&'static str> {
     keys
 }
 
-/// The current and old name of each renamed key.
-const RENAMED_KEYS: &[(&[Scope], &str, &str)] = {
-    use Scope::{Call, Component, Fault, Load, Shared, Store, Top};
-    &[
-        (&[Top], "component", "part"),
-        (&[Top, Component], "slo", "promise"),
-        (&[Top, Component, Store, Shared], "availability", "up"),
-        (&[Load], "rate", "requests"),
-        (&[Component, Fault], "replicas", "machines"),
-        (&[Store], "replicas", "copies"),
-        (&[Component, Store], "concurrency", "slots"),
-        (&[Component, Store, Fault], "latency", "takes"),
-        (&[Component, Store], "calls", "asks"),
-        (&[Component, Store], "error_rate", "errors"),
-        (&[Component, Store], "queue_limit", "waiting"),
-        (&[Component, Store], "drop_expired", "skips_late"),
-        (&[Component, Store], "detection_time", "noticed_after"),
-        (&[Component, Store], "load_balancing", "balance"),
-        (&[Component], "backend", "in_front_of"),
-        (&[Component], "hit_rate", "hits"),
-        (&[Component], "working_set", "hot"),
-        (&[Component], "miss_limit", "fetches"),
-        (&[Component], "consumer", "feeds"),
-        (&[Call], "timeout", "time_out"),
-        (&[Call], "attempts", "tries"),
-        (&[Call], "backoff", "pause"),
-        (&[Call], "retry_budget", "budget"),
-        (&[Call], "count", "times"),
-        (&[Call], "fan_out", "at_once"),
-        (&[Call], "wait_for", "needs"),
-        (&[Call], "quorum", "copies"),
-        (&[Shared], "components", "parts"),
-        (&[Fault], "component", "part"),
-        (&[Fault], "kind", "is"),
-        (&[Fault], "duration", "lasts"),
-        (&[Fault], "factor", "by"),
-    ]
-};
-
-/// The key, current value and old value of each renamed value.
-const RENAMED_VALUES: [(&str, &str, &str); 7] = [
-    ("load_balancing", "random", "at random"),
-    ("load_balancing", "round robin", "in turn"),
-    ("load_balancing", "least connections", "least busy"),
-    ("quorum", "one", "any"),
-    ("quorum", "majority", "most"),
-    ("kind", "down", "silent"),
-    ("kind", "cold", "empty"),
-];
-
 impl Scope {
     pub(crate) fn of_component(kind: &str) -> Scope {
         if kind == "store" {
@@ -190,28 +139,4 @@ impl Scope {
             Scope::Component
         }
     }
-
-    /// The current and old name of each key that was renamed in this scope.
-    pub fn renamed(self) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let here = RENAMED_KEYS.iter().filter(move |(scopes, ..)| scopes.contains(&self));
-        here.map(|(_, current, old)| (*current, *old))
-    }
-
-    pub(crate) fn current_name(self, key: &str) -> &str {
-        self.renamed()
-            .find(|(_, old)| *old == key)
-            .map_or(key, |(current, _)| current)
-    }
-
-    pub(crate) fn old_name(self, key: &str) -> Option<&'static str> {
-        self.renamed().find(|(current, _)| *current == key).map(|(_, old)| old)
-    }
-}
-
-/// The current spelling of a value of `key`.
-pub(crate) fn current_value<'a>(key: &str, value: &'a str) -> &'a str {
-    let renamed = RENAMED_VALUES
-        .iter()
-        .find(|(of, _, old)| *of == key && *old == value.trim());
-    renamed.map_or(value, |(_, current, _)| current)
 }

@@ -1,7 +1,8 @@
 //! Checks the manual against the reader: its samples are valid, and it documents every key.
 
+use system_analyser::migrate::RENAMED_KEYS;
 use system_analyser::read::vocabulary::{
-    AUTOSCALE_KEYS, BREAKER_KEYS, FAULT_KEYS, KINDS, LOAD_KEYS, ROUTE_KEYS, SHARED_KEYS, Scope, TOP_KEYS, call_keys,
+    AUTOSCALE_KEYS, BREAKER_KEYS, FAULT_KEYS, KINDS, LOAD_KEYS, ROUTE_KEYS, SHARED_KEYS, TOP_KEYS, call_keys,
     component_keys,
 };
 use toml_edit::{DocumentMut, Table};
@@ -53,17 +54,8 @@ fn every_key_and_every_old_name_is_documented() {
     for key in tables.concat().into_iter().chain(of_components) {
         assert!(manual.contains(&format!("`{key}`")), "{key}");
     }
-    let (_, older_names) = manual.split_once("{#older-names}").unwrap();
-    let scopes = [
-        Scope::Top,
-        Scope::Load,
-        Scope::Component,
-        Scope::Store,
-        Scope::Call,
-        Scope::Shared,
-        Scope::Fault,
-    ];
-    for (current, old) in scopes.into_iter().flat_map(Scope::renamed) {
+    let (_, older_names) = manual.split_once("### Older key names").unwrap();
+    for (_, current, old) in RENAMED_KEYS {
         assert!(older_names.contains(&format!("`{old}` → `{current}`")), "{old}");
     }
 }
