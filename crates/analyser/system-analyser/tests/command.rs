@@ -40,7 +40,7 @@ fn new_never_overwrites_a_file() {
 #[test]
 fn a_utf16_file_is_analysed_and_errors_name_their_line() {
     let folder = tempfile::tempdir().unwrap();
-    let text = "\u{feff}promise = \"99 % within 1 s\"\r\n[load]\r\nrequests = \"1 per second\"\r\n[part.\"café\"]\r\nkind = \"third party\"\r\ntakes = { mean = \"9 ms\" }\r\n";
+    let text = "\u{feff}slo = \"99 % within 1 s\"\r\n[load]\r\nrate = \"1 per second\"\r\n[component.\"café\"]\r\nkind = \"third party\"\r\nlatency = { mean = \"9 ms\" }\r\n";
     let save = |text: &str| {
         fs::write(
             folder.path().join("a.toml"),
@@ -66,7 +66,7 @@ fn a_utf16_file_is_analysed_and_errors_name_their_line() {
     save(&text.replace("9 ms", "9"));
     let (code, said) = system(folder.path(), &["a.toml"]);
     assert!(
-        code == 2 && said.contains("a.toml:6: part.café.takes.mean: “9” has no unit"),
+        code == 2 && said.contains("a.toml:6: component.café.latency.mean: “9” has no unit"),
         "{said}"
     );
 }

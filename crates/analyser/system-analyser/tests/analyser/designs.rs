@@ -61,7 +61,7 @@ fn photo_store_matches_at_both_hit_rates() {
             "{ p50 = \"10 ms\", p75 = \"13.5 ms\", p90 = \"15.6 ms\", p99 = \"16.9 ms\", p999 = \"17 ms\" }";
         let price = world.price(&choice).0 / f64::from(disks);
         let components = format!(
-            "[part.disks]\nkind = \"store\"\nshards = {disks}\ncopies = 1\nslots = 1\ntakes = {service_time}\nprice = \"{price:.4} $ a month\""
+            "[component.disks]\nkind = \"store\"\nshards = {disks}\nreplicas = 1\nconcurrency = 1\nlatency = {service_time}\nprice = \"{price:.4} $ a month\""
         );
         let ours = system("99 % within 1 s", world.reads(hit_rate).round(), &components);
         agree(in_steady_state(&ours), theirs(totals.readable(), &totals.times));
@@ -78,29 +78,29 @@ fn the_search_with_and_without_a_storm() {
         "99 % within 999 ms",
         200.0,
         r#"
-        [part.root]
-        machines = 1
-        slots = 100000
-        takes = { p50 = "0.5 ms", p99 = "0.5 ms" }
-        asks = "leaves"
-        [part.leaves]
+        [component.root]
+        replicas = 1
+        concurrency = 100000
+        latency = { p50 = "0.5 ms", p99 = "0.5 ms" }
+        calls = "leaves"
+        [component.leaves]
         kind = "store"
         shards = 100
-        copies = 2
-        slots = 8
-        waiting = 64
-        skips_late = true
-        takes = { p50 = "10 ms", p75 = "13 ms", p90 = "16 ms", p95 = "18 ms", p99 = "40 ms", p995 = "100 ms", p999 = "700 ms", p9999 = "2 s" }
+        replicas = 2
+        concurrency = 8
+        queue_limit = 64
+        drop_expired = true
+        latency = { p50 = "10 ms", p75 = "13 ms", p90 = "16 ms", p95 = "18 ms", p99 = "40 ms", p995 = "100 ms", p999 = "700 ms", p9999 = "2 s" }
         [call.root.leaves]
-        at_once = "every shard"
+        fan_out = "every shard"
         hedge_after = "18 ms"
-        time_out = "1 s"
+        timeout = "1 s"
         optional = true
         [fault.storm]
-        part = "leaves"
-        is = "slow"
-        by = 5
-        lasts = "5 s"
+        component = "leaves"
+        kind = "slow"
+        factor = 5
+        duration = "5 s"
         "#,
     );
     let run = |storm: Option<Storm>| {
@@ -140,7 +140,7 @@ fn the_front_door_with_and_without_a_server_that_fails_fast() {
     // An error takes 1 ms, plus 1 ms on the network.
     let (servers, concurrency, work) = (door.servers, door.slots, said(door.work));
     let components = format!(
-        "[part.servers]\nmachines = {servers}\nslots = {concurrency}\ntakes = {{ mean = {work} }}\nbalance = \"least busy\"\n[fault.fast]\npart = \"servers\"\nmachines = 1\nis = \"failing\"\ntakes = \"2 ms\""
+        "[component.servers]\nreplicas = {servers}\nconcurrency = {concurrency}\nlatency = {{ mean = {work} }}\nload_balancing = \"least connections\"\n[fault.fast]\ncomponent = \"servers\"\nreplicas = 1\nkind = \"failing\"\nlatency = \"2 ms\""
     );
     let ours = system("99 % within 1 s", door.rate().round(), &components);
     agree(in_steady_state(&ours), run(Vec::new()));
@@ -168,7 +168,7 @@ fn the_retry_storm_before_and_after_its_stall() {
             )
         };
         let components = format!(
-            "[part.dependency]\nmachines = 1\nslots = {concurrency}\ntakes = {{ mean = {work} }}\n[call.users.dependency]\ntime_out = {timeout}\ntries = {attempts}\npause = \"0 s\"\n[fault.stall]\npart = \"dependency\"\nis = \"frozen\"\nlasts = \"10 s\""
+            "[component.dependency]\nreplicas = 1\nconcurrency = {concurrency}\nlatency = {{ mean = {work} }}\n[call.users.dependency]\ntimeout = {timeout}\nattempts = {attempts}\nbackoff = \"0 s\"\n[fault.stall]\ncomponent = \"dependency\"\nkind = \"frozen\"\nduration = \"10 s\""
         );
         let ours = system("99 % within 3 s", baseline.rate, &components);
         agree(in_steady_state(&ours), run(None, (secs(10), secs(70))).0);
@@ -209,48 +209,48 @@ fn capstone_proposals_match_before_and_during_an_outage() {
         // as a fraction of reads. One blended price covers all traffic tiers and cross-zone transfer.
         let text = format!(
             r#"
-            promise = "99 % within 3 s"
-            load = {{ requests = "{reads} a second", peak_to_mean = {peak}, size = "2 kB", price = "0.07 $ per GB" }}
-            [part.fronts]
-            machines = {fronts}
-            slots = 100000
-            takes = {{ p50 = "4.5 ms", p99 = "4.5 ms" }}
+            slo = "99 % within 3 s"
+            load = {{ rate = "{reads} a second", peak_to_mean = {peak}, size = "2 kB", price = "0.07 $ per GB" }}
+            [component.fronts]
+            replicas = {fronts}
+            concurrency = 100000
+            latency = {{ p50 = "4.5 ms", p99 = "4.5 ms" }}
             price = "{vm} $ an hour"
-            noticed_after = {detection_time}
-            asks = [["caches", "scans"]]
-            [part.caches]
+            detection_time = {detection_time}
+            calls = [["caches", "scans"]]
+            [component.caches]
             kind = "cache"
-            machines = {caches}
-            hits = "90 %"
-            hot = {working_set}
-            takes = {{ p50 = "0.5 ms", p99 = "0.5 ms" }}
+            replicas = {caches}
+            hit_rate = "90 %"
+            working_set = {working_set}
+            latency = {{ p50 = "0.5 ms", p99 = "0.5 ms" }}
             price = "{memory} $ an hour"
-            noticed_after = "0 s"
-            in_front_of = "store"
-            [part.scans]
+            detection_time = "0 s"
+            backend = "store"
+            [component.scans]
             kind = "queue"
-            noticed_after = "0 s"
-            feeds = "writer"
-            [part.writer]
-            machines = 6
-            slots = 10000
-            takes = {{ mean = "1 µs" }}
-            noticed_after = "0 s"
-            asks = "store"
-            [part.store]
+            detection_time = "0 s"
+            consumer = "writer"
+            [component.writer]
+            replicas = 6
+            concurrency = 10000
+            latency = {{ mean = "1 µs" }}
+            detection_time = "0 s"
+            calls = "store"
+            [component.store]
             kind = "store"
             shards = {shards}
-            copies = {replicas}
-            slots = {SLOTS}
-            waiting = 400
-            takes = {{ p50 = "8 ms", p75 = "10.8 ms", p90 = "12.5 ms", p99 = "13.5 ms", p999 = "13.6 ms" }}
+            replicas = {replicas}
+            concurrency = {SLOTS}
+            queue_limit = 400
+            latency = {{ p50 = "8 ms", p75 = "10.8 ms", p90 = "12.5 ms", p99 = "13.5 ms", p999 = "13.6 ms" }}
             price = "{vm} $ an hour"
-            noticed_after = "0 s"
+            detection_time = "0 s"
             [call.fronts.scans]
             share = "2 %"
             optional = true
             [call.writer.store]
-            copies = "all"
+            quorum = "all"
             optional = true
             [shared.place]
             count = {states}

@@ -94,7 +94,7 @@ fn the_seed_determines_the_report() {
 
 #[test]
 fn effective_mitigations_are_listed() {
-    let components = "[part.web]\nmachines = 1\nslots = 4\ntakes = { mean = \"40 ms\" }\n[call.users.web]\ntime_out = \"1 s\"\ntries = 3";
+    let components = "[component.web]\nreplicas = 1\nconcurrency = 4\nlatency = { mean = \"40 ms\" }\n[call.users.web]\ntimeout = \"1 s\"\nattempts = 3";
     let system = super::system("99 % within 1 s", 60.0, components);
     let said = format!("{:?}", Report::of(&system, effort(&system).times(0.025)).crossovers());
     assert!(
@@ -111,7 +111,7 @@ fn effective_mitigations_are_listed() {
 fn the_cheaper_of_two_is_ahead_until_the_load_is_too_much_for_it() {
     let with = |replicas: u32| {
         let components = format!(
-            "[part.web]\nmachines = {replicas}\nslots = 4\nprice = \"9 $ a month\"\ntakes = {{ mean = \"10 ms\" }}"
+            "[component.web]\nreplicas = {replicas}\nconcurrency = 4\nprice = \"9 $ a month\"\nlatency = {{ mean = \"10 ms\" }}"
         );
         super::system("99 % within 200 ms", f64::from(replicas) * 200.0, &components)
     };
@@ -137,7 +137,7 @@ fn the_cheaper_of_two_is_ahead_until_the_load_is_too_much_for_it() {
 fn a_price_that_differs_is_varied_in_one_system() {
     let with = |price: u32| {
         let components = format!(
-            "[part.web]\nmachines = 2\nprice = \"{price} $ a month\"\ntakes = {{ mean = \"1 ms\" }}\n[fault.f]\npart = \"web\"\nis = \"slow\""
+            "[component.web]\nreplicas = 2\nprice = \"{price} $ a month\"\nlatency = {{ mean = \"1 ms\" }}\n[fault.f]\ncomponent = \"web\"\nkind = \"slow\""
         );
         super::system("99 % within 200 ms", 50.0, &components)
     };
@@ -154,7 +154,7 @@ fn a_price_that_differs_is_varied_in_one_system() {
 #[test]
 #[ignore = "slow: needs a large sample to measure one shard in 600"]
 fn losing_a_whole_shard_survives_scaling_down() {
-    let components = "[part.db]\nkind = \"store\"\nshards = 600\ntakes = { mean = \"5 ms\" }\n[fault.f]\npart = \"db\"\nmachines = 3\nis = \"silent\"\nlasts = \"5 s\"\n[call.users.db]\ncopies = \"most\"";
+    let components = "[component.db]\nkind = \"store\"\nshards = 600\nlatency = { mean = \"5 ms\" }\n[fault.f]\ncomponent = \"db\"\nreplicas = 3\nkind = \"down\"\nduration = \"5 s\"\n[call.users.db]\nquorum = \"majority\"";
     let system = super::system("99 % within 200 ms", 100_000.0, components);
     let outcome = system_analyser::faults::FaultImpact::of(&system, &system.faults[0], effort(&system).times(16.0));
     near(1.0 - outcome.during.share(), 1.0 / 600.0, 0.4);
@@ -162,7 +162,7 @@ fn losing_a_whole_shard_survives_scaling_down() {
 
 #[test]
 fn the_picture_counts_the_wait_for_a_quorum() {
-    let components = "[part.api]\nmachines = 1\nslots = 10\ntakes = { mean = \"10 ms\" }\nasks = \"db\"\n[part.db]\nkind = \"store\"\ntakes = { mean = \"40 ms\" }\n[call.api.db]\ncopies = \"most\"";
+    let components = "[component.api]\nreplicas = 1\nconcurrency = 10\nlatency = { mean = \"10 ms\" }\ncalls = \"db\"\n[component.db]\nkind = \"store\"\nlatency = { mean = \"40 ms\" }\n[call.api.db]\nquorum = \"majority\"";
     near(
         system_analyser::timeline::State::baseline(&super::system("99 % within 1 s", 100.0, components))[0]
             .utilisation

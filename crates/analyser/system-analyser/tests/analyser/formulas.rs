@@ -12,15 +12,15 @@ use system_analyser::steady_state::SteadyState;
 use system_analyser::{Effort, System, flow};
 
 /// A frontend with negligible service time.
-fn front(asks: &str) -> String {
+fn front(calls: &str) -> String {
     format!(
-        "[part.front]\nmachines = 1\nslots = 100000\nup = \"100 %\"\ntakes = {{ mean = \"1 us\" }}\nasks = {asks}\n"
+        "[component.front]\nreplicas = 1\nconcurrency = 100000\navailability = \"100 %\"\nlatency = {{ mean = \"1 us\" }}\ncalls = {calls}\n"
     )
 }
 
 /// A component with no queueing.
 fn other(name: &str, more: &str) -> String {
-    format!("[part.{name}]\nkind = \"third party\"\ntakes = {{ mean = \"10 ms\" }}\n{more}\n")
+    format!("[component.{name}]\nkind = \"third party\"\nlatency = {{ mean = \"10 ms\" }}\n{more}\n")
 }
 
 fn up(system: &System) -> f64 {
@@ -38,7 +38,7 @@ fn a_single_queue_is_erlang_c() {
     let steady = steady(&system(
         "99 % within 40 ms",
         per_s,
-        "[part.desk]\nmachines = 1\nslots = 8\ntakes = { mean = \"10 ms\" }",
+        "[component.desk]\nreplicas = 1\nconcurrency = 8\nlatency = { mean = \"10 ms\" }",
     ));
     near(1.0 - steady.on_time.share, late, 0.08);
     near(steady.utilisation[0], 0.8, 0.02);
@@ -49,7 +49,7 @@ fn a_pool_without_a_queue_matches_erlang_b() {
     let steady = steady(&system(
         "99 % within 1 s",
         640.0,
-        "[part.desk]\nmachines = 1\nslots = 8\nwaiting = 0\ntakes = { mean = \"10 ms\" }",
+        "[component.desk]\nreplicas = 1\nconcurrency = 8\nqueue_limit = 0\nlatency = { mean = \"10 ms\" }",
     ));
     near(
         steady.users().failed / steady.users().total,
@@ -60,7 +60,7 @@ fn a_pool_without_a_queue_matches_erlang_b() {
 
 #[test]
 fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
-    let leaves = "[part.leaf]\nkind = \"store\"\nshards = 20\nslots = 1000\ntakes = { p50 = \"10 ms\", p99 = \"100 ms\" }\n[call.front.leaf]\nat_once = \"every shard\"\n";
+    let leaves = "[component.leaf]\nkind = \"store\"\nshards = 20\nconcurrency = 1000\nlatency = { p50 = \"10 ms\", p99 = \"100 ms\" }\n[call.front.leaf]\nfan_out = \"every shard\"\n";
     let late = |more: &str| {
         1.0 - steady(&system(
             "99 % within 100 ms",
@@ -71,7 +71,7 @@ fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
         .share
     };
     near(late(""), tails::any_slow(0.01, 20), 0.05);
-    near(late("needs = 19"), quorum::quorum_probability(20, 2, 0.01), 0.2);
+    near(late("wait_for = 19"), quorum::quorum_probability(20, 2, 0.01), 0.2);
     // A request hedged after 90 ms has 10 ms left, which is the median.
     near(late("hedge_after = \"90 ms\""), tails::any_slow(0.01 * 0.5, 20), 0.07);
 }
@@ -79,7 +79,7 @@ fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
 #[test]
 fn a_quorum_waits_for_the_second_of_three() {
     let store =
-        "[part.db]\nkind = \"store\"\nslots = 1000\ntakes = { mean = \"10 ms\" }\n[call.front.db]\ncopies = \"most\"";
+        "[component.db]\nkind = \"store\"\nconcurrency = 1000\nlatency = { mean = \"10 ms\" }\n[call.front.db]\nquorum = \"majority\"";
     let steady = steady(&system(
         "99 % within 10 ms",
         100.0,
@@ -94,28 +94,28 @@ fn a_quorum_waits_for_the_second_of_three() {
 
 #[test]
 fn serial_and_redundant_components_compose() {
-    let with = |asks: &str, more: &str| {
+    let with = |calls: &str, more: &str| {
         let components = [
-            front(asks),
-            other("a", "errors = \"10 %\"\nup = \"90 %\""),
-            other("b", "errors = \"20 %\"\nup = \"80 %\""),
+            front(calls),
+            other("a", "error_rate = \"10 %\"\navailability = \"90 %\""),
+            other("b", "error_rate = \"20 %\"\navailability = \"80 %\""),
         ];
         system("99 % within 10 s", 100.0, &(components.concat() + more))
     };
-    for (asks, more, served) in [
+    for (calls, more, served) in [
         ("[\"a\", \"b\"]", "", 0.9 * 0.8),
         ("[[\"a\", \"b\"]]", "", 0.9 * 0.8),
         ("[{ any = [\"a\", \"b\"] }]", "", 1.0 - 0.1 * 0.2),
         (
             "[\"a\", \"b\"]",
-            "[call.front.b]\noptional = true\ntime_out = \"1 s\"",
+            "[call.front.b]\noptional = true\ntimeout = \"1 s\"",
             0.9,
         ),
         ("[\"a\", \"b\"]", "[call.front.b]\nshare = \"50 %\"", 0.9 * 0.9),
     ] {
-        near(steady(&with(asks, more)).on_time.share, served, 0.01);
+        near(steady(&with(calls, more)).on_time.share, served, 0.01);
         for (key, perfect) in [("error_rate", 0.0), ("availability", 1.0)] {
-            let one_cause = ["a", "b"].iter().fold(with(asks, more), |system, component| {
+            let one_cause = ["a", "b"].iter().fold(with(calls, more), |system, component| {
                 system.with(&format!("component.{component}.{key}"), perfect)
             });
             near(up(&one_cause), served, 1e-9);
@@ -123,9 +123,9 @@ fn serial_and_redundant_components_compose() {
     }
     // Errors are independent between attempts, but an outage affects all of them.
     for (more, served) in [
-        ("tries = 2", 0.9 * 0.96),
-        ("times = 2", 0.9 * 0.64),
-        ("tries = 2\nbudget = \"5 %\"", 0.9 * 0.84),
+        ("attempts = 2", 0.9 * 0.96),
+        ("count = 2", 0.9 * 0.64),
+        ("attempts = 2\nretry_budget = \"5 %\"", 0.9 * 0.84),
     ] {
         let system = with("[\"a\", \"b\"]", &format!("[call.front.b]\n{more}"));
         near(steady(&system).on_time.share, served, 0.01);
@@ -136,12 +136,12 @@ fn serial_and_redundant_components_compose() {
 #[test]
 fn shared_dependencies_limit_replica_availability() {
     let with = |shared: &str| {
-        let store = "[part.db]\nkind = \"store\"\nup = \"100 %\"\ntakes = { mean = \"1 ms\" }\n[call.front.db]\ncopies = \"most\"\n";
+        let store = "[component.db]\nkind = \"store\"\navailability = \"100 %\"\nlatency = { mean = \"1 ms\" }\n[call.front.db]\nquorum = \"majority\"\n";
         system(
             "99 % within 1 s",
             1.0,
             &format!(
-                "{}{store}[shared.rack]\nparts = \"db\"\nup = \"99 %\"\n{shared}",
+                "{}{store}[shared.rack]\ncomponents = \"db\"\navailability = \"99 %\"\n{shared}",
                 front("\"db\"")
             ),
         )
@@ -152,7 +152,7 @@ fn shared_dependencies_limit_replica_availability() {
 
 #[test]
 fn a_terminating_cycle_is_a_geometric_series() {
-    let components = "[part.a]\nmachines = 1\nslots = 1000\ntakes = { mean = \"10 ms\" }\nasks = \"a\"\n[call.a.a]\nshare = \"50 %\"";
+    let components = "[component.a]\nreplicas = 1\nconcurrency = 1000\nlatency = { mean = \"10 ms\" }\ncalls = \"a\"\n[call.a.a]\nshare = \"50 %\"";
     let system = system("99 % within 1 s", 100.0, components);
     near(flow::visits(&system)[0], 2.0, 1e-6);
     // Twice as many requests, each held twice as long.
@@ -163,7 +163,7 @@ fn a_terminating_cycle_is_a_geometric_series() {
 fn a_fraction_of_a_large_system_is_like_a_small_one() {
     let of = |times: f64| {
         let components = format!(
-            "[part.web]\nmachines = {}\nslots = 4\ntakes = {{ mean = \"10 ms\" }}",
+            "[component.web]\nreplicas = {}\nconcurrency = 4\nlatency = {{ mean = \"10 ms\" }}",
             6.0 * times
         );
         steady(&system("99 % within 50 ms", 1_800.0 * times, &components))
@@ -177,7 +177,7 @@ fn a_fraction_of_a_large_system_is_like_a_small_one() {
 #[test]
 fn a_backlog_drains_at_the_rate_of_the_headroom() {
     let after = |per_s: f64| {
-        let components = "[part.web]\nmachines = 1\nslots = 4\ntakes = { p50 = \"10 ms\", p99 = \"10 ms\" }\n[fault.stall]\npart = \"web\"\nis = \"frozen\"\nlasts = \"10 s\"";
+        let components = "[component.web]\nreplicas = 1\nconcurrency = 4\nlatency = { p50 = \"10 ms\", p99 = \"10 ms\" }\n[fault.stall]\ncomponent = \"web\"\nkind = \"frozen\"\nduration = \"10 s\"";
         let system = system("99 % within 100 ms", per_s, components);
         FaultImpact::of(&system, &system.faults[0], effort(&system)).recovery
     };
@@ -224,11 +224,11 @@ fn a_result_within_sampling_noise_has_no_verdict() {
 #[test]
 fn availability_does_not_double_count_failures() {
     let with =
-        |asks: &str, components: &[String]| up(&system("99 % within 1 s", 1.0, &(front(asks) + &components.concat())));
-    let [a, b, c] = ["a", "b", "c"].map(|name| other(name, "up = \"90 %\""));
-    let own = |name: &str, more: &str| format!("[part.{name}]\ntakes = {{ mean = \"1 ms\" }}\n{more}\n");
+        |calls: &str, components: &[String]| up(&system("99 % within 1 s", 1.0, &(front(calls) + &components.concat())));
+    let [a, b, c] = ["a", "b", "c"].map(|name| other(name, "availability = \"90 %\""));
+    let own = |name: &str, more: &str| format!("[component.{name}]\nlatency = {{ mean = \"1 ms\" }}\n{more}\n");
     // Three redundant components with a shared dependency.
-    let dns = "[shared.dns]\nparts = [\"a\", \"b\", \"c\"]\nup = \"90 %\"".into();
+    let dns = "[shared.dns]\ncomponents = [\"a\", \"b\", \"c\"]\navailability = \"90 %\"".into();
     near(
         with(
             "{ any = [\"a\", \"b\", \"c\"] }",
@@ -238,9 +238,9 @@ fn availability_does_not_double_count_failures() {
         1e-9,
     );
     // Two paths to one component.
-    let [x, y] = ["x", "y"].map(|name| own(name, "machines = 1\nup = \"100 %\"\nasks = \"c\""));
-    for asks in ["[\"x\", \"y\"]", "{ any = [\"x\", \"y\"] }"] {
-        near(with(asks, &[x.clone(), y.clone(), c.clone()]), 0.9, 1e-9);
+    let [x, y] = ["x", "y"].map(|name| own(name, "replicas = 1\navailability = \"100 %\"\ncalls = \"c\""));
+    for calls in ["[\"x\", \"y\"]", "{ any = [\"x\", \"y\"] }"] {
+        near(with(calls, &[x.clone(), y.clone(), c.clone()]), 0.9, 1e-9);
     }
     // A fallback for 10% of requests.
     near(
@@ -252,21 +252,21 @@ fn availability_does_not_double_count_failures() {
         1e-9,
     );
     // A single machine is in only one of the three zones.
-    let zone = "[shared.zone]\nparts = \"one\"\ncount = 3\nup = \"99 %\"".into();
+    let zone = "[shared.zone]\ncomponents = \"one\"\ncount = 3\navailability = \"99 %\"".into();
     near(
-        with("\"one\"", &[own("one", "machines = 1\nup = \"100 %\""), zone]),
+        with("\"one\"", &[own("one", "replicas = 1\navailability = \"100 %\""), zone]),
         0.99,
         1e-9,
     );
     // Every request reads from any replica, and 1% write to all replicas.
-    let writes = "[call.front.x]\nshare = \"1 %\"\n[call.x.c]\ncopies = \"all\"".into();
+    let writes = "[call.front.x]\nshare = \"1 %\"\n[call.x.c]\nquorum = \"all\"".into();
     let (none, not_all) = (0.001, 1.0 - 0.9 * 0.9 * 0.9);
     near(
         with(
             "[\"c\", \"x\"]",
             &[
                 x,
-                own("c", "kind = \"store\"\nup = \"90 %\"\nnoticed_after = \"0 s\""),
+                own("c", "kind = \"store\"\navailability = \"90 %\"\ndetection_time = \"0 s\""),
                 writes,
             ],
         ),
@@ -278,14 +278,14 @@ fn availability_does_not_double_count_failures() {
 /// A queue that receives 2% of requests, with a fault that freezes its consumer.
 fn queue(slo: &str, worker: &str) -> System {
     let queue = format!(
-        "[call.front.jobs]\nshare = \"2 %\"\n[part.jobs]\nkind = \"queue\"\nfeeds = \"worker\"\npromise = \"99 % within {slo}\"\n"
+        "[call.front.jobs]\nshare = \"2 %\"\n[component.jobs]\nkind = \"queue\"\nconsumer = \"worker\"\nslo = \"99 % within {slo}\"\n"
     );
-    let fault = "[fault.stall]\npart = \"worker\"\nis = \"frozen\"\n";
+    let fault = "[fault.stall]\ncomponent = \"worker\"\nkind = \"frozen\"\n";
     system(
         "99 % within 1 s",
         1_000.0,
         &format!(
-            "{}{queue}{fault}[part.worker]\nmachines = 1\n{worker}",
+            "{}{queue}{fault}[component.worker]\nreplicas = 1\n{worker}",
             front("\"jobs\"")
         ),
     )
@@ -296,7 +296,7 @@ fn a_queue_recovers_only_if_it_drains() {
     let recovery = |system: System| FaultImpact::of(&system, &system.faults[0], Effort::of(&system, 1)).recovery;
     let draining = recovery(queue(
         "2 s",
-        "slots = 4\ntakes = { p50 = \"170 ms\", p99 = \"170 ms\" }",
+        "concurrency = 4\nlatency = { p50 = \"170 ms\", p99 = \"170 ms\" }",
     ));
     // A backlog of 400 drains to 40 at 3.5 items/s, which takes 102 s.
     assert!(
@@ -304,11 +304,11 @@ fn a_queue_recovers_only_if_it_drains() {
         "{draining:?}"
     );
     // At full concurrency, the consumer overloads the store.
-    let store = "[part.db]\nmachines = 1\nslots = 1\ntakes = { mean = \"25 ms\" }\n[call.worker.db]\ntime_out = \"500 ms\"\ntries = 3";
+    let store = "[component.db]\nreplicas = 1\nconcurrency = 1\nlatency = { mean = \"25 ms\" }\n[call.worker.db]\ntimeout = \"500 ms\"\nattempts = 3";
     assert_eq!(
         recovery(queue(
             "10 min",
-            &format!("takes = {{ mean = \"1 ms\" }}\nasks = \"db\"\n{store}")
+            &format!("latency = {{ mean = \"1 ms\" }}\ncalls = \"db\"\n{store}")
         )),
         Recovery::Never
     );
@@ -316,6 +316,6 @@ fn a_queue_recovers_only_if_it_drains() {
 
 #[test]
 fn a_failed_item_does_not_block_the_queue() {
-    let system = queue("500 ms", "slots = 1\nerrors = \"20 %\"\ntakes = { mean = \"5 ms\" }");
+    let system = queue("500 ms", "concurrency = 1\nerror_rate = \"20 %\"\nlatency = { mean = \"5 ms\" }");
     near(steady(&system).of_queue(&system, 1).unwrap().share, 0.8, 0.06);
 }

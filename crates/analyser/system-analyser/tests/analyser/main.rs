@@ -40,7 +40,7 @@ use system_analyser::{Effort, System};
 
 /// Builds a description in which `components` starts on line 4.
 fn text(slo: &str, per_s: f64, components: &str) -> String {
-    format!("promise = \"{slo}\"\n[load]\nrequests = \"{per_s} per second\"\n{components}")
+    format!("slo = \"{slo}\"\n[load]\nrate = \"{per_s} per second\"\n{components}")
 }
 
 fn system(slo: &str, per_s: f64, components: &str) -> System {

@@ -161,12 +161,12 @@ fn a_part_is_renamed_and_removed_wherever_it_is_named() {
 #[test]
 fn editing_preserves_alternative_list_syntax() {
     let rename = json!({"rename": {"path": ["component", "east"], "to": "e1"}});
-    for asks in [
-        "asks = { any = [\"east\", \"west\"] }",
-        "asks.any = [\"east\", \"west\"]",
-        "asks = [{ any = [\n\"east\", # near\n\"west\"] }]",
+    for calls in [
+        "calls = { any = [\"east\", \"west\"] }",
+        "calls.any = [\"east\", \"west\"]",
+        "calls = [{ any = [\n\"east\", # near\n\"west\"] }]",
     ] {
-        let text = format!("[part.web]\n{asks}\n[part.east]\n[part.west]\n");
+        let text = format!("[component.web]\n{calls}\n[component.east]\n[component.west]\n");
         let shown = |text: &str| {
             fields(text)
                 .into_iter()
@@ -178,14 +178,14 @@ fn editing_preserves_alternative_list_syntax() {
         let renamed = changed(&text, rename.clone());
         assert_eq!(
             (shown(&renamed), renamed.contains("# near")),
-            (json!("e1 or west"), asks.contains('#'))
+            (json!("e1 or west"), calls.contains('#'))
         );
         assert_eq!(
             shown(&changed(&text, json!({"remove": {"path": ["component", "east"]}}))),
             "west"
         );
     }
-    assert!(look("[part.east]\n[call.web.e1]\ntries = 2", rename)["error"].is_string());
+    assert!(look("[component.east]\n[call.web.e1]\nattempts = 2", rename)["error"].is_string());
 }
 
 #[test]
@@ -267,7 +267,7 @@ fn page_workers_match_the_terminal() {
 
 #[test]
 fn the_timeline_shows_a_frozen_components_backlog() {
-    let components = "[part.web]\nmachines = 2\ntakes = { mean = \"10 ms\" }\n[fault.f]\ncomponent = \"web\"\nkind = \"frozen\"\nlasts = \"5 s\"";
+    let components = "[component.web]\nreplicas = 2\nlatency = { mean = \"10 ms\" }\n[fault.f]\ncomponent = \"web\"\nkind = \"frozen\"\nduration = \"5 s\"";
     let system = super::system("99 % within 1 s", 1_000.0, components);
     // Simulated at one-tenth scale.
     let timeline =

@@ -5,7 +5,7 @@ use proptest::prelude::*;
 use system_analyser::description::ServiceTime;
 use system_analyser::{EXAMPLES, Effort, Report, format, read};
 
-const WEB: &str = "[part.web]\nmachines = 2\ntakes = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
+const WEB: &str = "[component.web]\nreplicas = 2\nlatency = { p50 = \"5 ms\", p99 = \"9 ms\" }\n";
 
 #[test]
 fn errors_give_their_line() {
@@ -13,7 +13,7 @@ fn errors_give_their_line() {
     for (components, line, says) in [
         (format!("{WEB}slotts = 4"), 7, "did you mean “concurrency”?"),
         (
-            format!("{WEB}hits = \"9 %\""),
+            format!("{WEB}hit_rate = \"9 %\""),
             7,
             "only to a component whose `kind` is “cache”",
         ),
@@ -24,32 +24,32 @@ fn errors_give_their_line() {
         (WEB.replace("= 2", "= 2,5"), 5, "`2,5` as 2.5"),
         (WEB.replace("\"5 ms\"", "5,000 ms"), 6, "put quotation marks around"),
         (WEB.replace("9 ms", "3 ms"), 6, "cannot be less than p50"),
-        (WEB.replace("machines = 2\n", ""), 4, "How many replicas does it have?"),
+        (WEB.replace("replicas = 2\n", ""), 4, "How many replicas does it have?"),
         (WEB.replace('2', "0"), 5, "between 1 and 100,000"),
-        (format!("{WEB}asks = [\n\"bd\"]\n{db}"), 8, "expected one of: web, db"),
+        (format!("{WEB}calls = [\n\"bd\"]\n{db}"), 8, "expected one of: web, db"),
         (format!("{WEB}{db}"), 7, "no request reaches “db”"),
         (
-            format!("{WEB}asks = \"db\"\n{db}asks = \"web\""),
+            format!("{WEB}calls = \"db\"\n{db}calls = \"web\""),
             4,
             "circular dependency “web” → “db” → “web”",
         ),
         (
-            format!("{WEB}asks = \"db\"\n{db}[call.db.web]\ntries = 2"),
+            format!("{WEB}calls = \"db\"\n{db}[call.db.web]\nattempts = 2"),
             11,
             "“db” is not valid here",
         ),
         (
-            format!("{WEB}asks = \"db\"\n{db}[call.web.web]\ntries = 2"),
+            format!("{WEB}calls = \"db\"\n{db}[call.web.web]\nattempts = 2"),
             11,
             "“web” does not call “web”",
         ),
         (
-            format!("{WEB}asks = \"db\"\n{db}[call.web.db]\ntimes = 100\nat_once = 100"),
+            format!("{WEB}calls = \"db\"\n{db}[call.web.db]\ncount = 100\nfan_out = 100"),
             8,
             "the simulator's limit is 5,000",
         ),
         (
-            format!("{WEB}price = \"1 $ a month\"\nasks = \"db\"\n{db}price = \"1 € a month\""),
+            format!("{WEB}price = \"1 $ a month\"\ncalls = \"db\"\n{db}price = \"1 € a month\""),
             12,
             "one currency",
         ),
@@ -68,10 +68,10 @@ fn errors_give_their_line() {
 #[test]
 fn valid_values_get_no_advice_on_commas_or_quotation_marks() {
     for broken in [
-        r#"takes = { p50 = "5 ms", p99 = "p = 2,000, or so" ]"#,
+        r#"latency = { p50 = "5 ms", p99 = "p = 2,000, or so" ]"#,
         r#"autoscale = { max = 30 target = "60%" }"#,
         r#"autoscale = { max = 30,target = "60%""#,
-        r#"asks = [{ a = "x" b = "y", n = 2 }]"#,
+        r#"calls = [{ a = "x" b = "y", n = 2 }]"#,
     ] {
         let mistake = read(&text("99 % within 1 s", 100.0, &format!("{WEB}{broken}"))).unwrap_err();
         assert!(
@@ -87,7 +87,7 @@ fn at_most_fifty_components() {
         let component = |i: usize| {
             WEB.replace("web", &format!("p{i}"))
                 + &if i + 1 < count {
-                    format!("asks = \"p{}\"\n", i + 1)
+                    format!("calls = \"p{}\"\n", i + 1)
                 } else {
                     String::new()
                 }
@@ -133,7 +133,7 @@ fn hints_suggest_the_key_with_the_same_meaning() {
         (WEB.replace("p50", "median"), "did you mean “p50”?"),
         (WEB.replace("p99", "p98"), "expected one of: p50"),
         (WEB.replace("p99", "p99.9"), "p999 for p99.9"),
-        (WEB.replace("machines", "pods"), "did you mean “replicas”?"),
+        (WEB.replace("replicas", "pods"), "did you mean “replicas”?"),
         (format!("{WEB}[call.users.web]\nretries = 1"), "attempts = retries + 1"),
         (format!("{WEB}autoscale = true"), "autoscale = { target = "),
         (
@@ -147,13 +147,13 @@ fn hints_suggest_the_key_with_the_same_meaning() {
             "include its effect in the cache's `hit_rate`",
         ),
         (format!("{WEB}kind = 'database'"), "did you mean “store”?"),
-        (WEB.replace("[part.", "[services."), "did you mean “component”?"),
+        (WEB.replace("[component.", "[services."), "did you mean “component”?"),
     ] {
         let error = read(&text("p99 < 1s", 100.0, &components)).unwrap_err();
         assert!(error.what.contains(hint), "{error}");
     }
     for (source, format) in [
-        ("# Shop\npromise: 99 % within 500 ms", "YAML"),
+        ("# Shop\nslo: 99 % within 500 ms", "YAML"),
         ("{\n\"load\": 1}", "JSON"),
     ] {
         let error = read(source).unwrap_err();
@@ -170,7 +170,7 @@ fn an_incomplete_service_time_is_fitted_and_listed_as_an_assumption() {
         read(&text(
             "p99 < 1s",
             1.0,
-            &format!("[part.web]\nmachines = 1\ntakes = {service_time}"),
+            &format!("[component.web]\nreplicas = 1\nlatency = {service_time}"),
         ))
     };
     for (service_time, key, assumed) in [
@@ -251,13 +251,13 @@ proptest! {
 
 #[test]
 fn nearly_endless_cycles_are_rejected() {
-    let cache = "[part.web]\nkind = \"cache\"\nhits = \"90 %\"\nin_front_of = \"web\"";
+    let cache = "[component.web]\nkind = \"cache\"\nhit_rate = \"90 %\"\nbackend = \"web\"";
     let db = WEB.replace("web", "db");
     for components in [
         cache.into(),
-        format!("{WEB}asks = \"web\"\n[call.web.web]\nshare = \"99.999 %\""),
+        format!("{WEB}calls = \"web\"\n[call.web.web]\nshare = \"99.999 %\""),
         format!(
-            "{WEB}asks = [\"web\", \"db\"]\n{db}asks = \"web\"\n[call.web.web]\nshare = \"50 %\"\n[call.web.db]\nshare = \"50 %\""
+            "{WEB}calls = [\"web\", \"db\"]\n{db}calls = \"web\"\n[call.web.web]\nshare = \"50 %\"\n[call.web.db]\nshare = \"50 %\""
         ),
     ] {
         let mistake = read(&text("99 % within 1 s", 0.01, &components)).unwrap_err();

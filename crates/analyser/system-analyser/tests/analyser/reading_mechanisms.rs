@@ -226,7 +226,7 @@ fn a_default_is_listed_only_if_some_route_uses_it() {
     for (b, expected) in [
         ("", true),
         ("call.web.db.count = 2", true),
-        ("call.web.db.time_out = '2 s'", false),
+        ("call.web.db.timeout = '2 s'", false),
         ("entry = 'db'", false),
     ] {
         let system = with("", &format!("{routes}{b}")).unwrap();

@@ -51,7 +51,7 @@ fn a_fault_that_is_cut_short_shows_no_interval_and_passes_no_slo() {
 #[ignore = "slow: fills the simulator's memory"]
 fn a_storm_that_fills_the_memory_at_once_is_judged_at_a_smaller_scale() {
     let text = include_str!("../storm-non-blocking.toml");
-    let fault = "[fault.f]\npart = 'db'\nis = 'frozen'\nlasts = '20 s'";
+    let fault = "[fault.f]\ncomponent = 'db'\nkind = 'frozen'\nduration = '20 s'";
     let recovery = inject(&system_analyser::read(&format!("{text}\n{fault}")).unwrap(), 1).recovery;
     assert!(recovery.stays_down(), "{recovery:?}");
 }

@@ -77,7 +77,7 @@ fn a_drain_that_noise_hides_is_observed_for_longer() {
 fn a_burst_long_after_a_fault_is_not_a_failure_to_recover() {
     let system = fixture(
         "busy-queue",
-        "[fault.f]\npart = \"a\"\nis = \"frozen\"\nlasts = \"10 ms\"",
+        "[fault.f]\ncomponent = \"a\"\nkind = \"frozen\"\nduration = \"10 ms\"",
     );
     assert!((1..=30).all(|seed| inject(&system, seed).recovery.recovers()));
 }
@@ -85,12 +85,12 @@ fn a_burst_long_after_a_fault_is_not_a_failure_to_recover() {
 #[test]
 fn a_backlog_that_drains_into_another_recovers() {
     let components = r#"
-        part.web = { machines = 1, slots = 1, takes.mean = "8 ms", asks = "jobs" }
-        part.jobs = { kind = "queue", feeds = "worker", promise = "99% within 1 s", takes.mean = "1 us" }
-        part.worker = { machines = 1, slots = 1, takes.mean = "9 ms" }
-        fault.f = { part = "web", is = "frozen", lasts = "60 s" }
-        load.requests = "100 per second"
-        promise = "99% within 1 s"
+        component.web = { replicas = 1, concurrency = 1, latency.mean = "8 ms", calls = "jobs" }
+        component.jobs = { kind = "queue", consumer = "worker", slo = "99% within 1 s", latency.mean = "1 us" }
+        component.worker = { replicas = 1, concurrency = 1, latency.mean = "9 ms" }
+        fault.f = { component = "web", kind = "frozen", duration = "60 s" }
+        load.rate = "100 per second"
+        slo = "99% within 1 s"
     "#;
     near(
         recovery_time(&system_analyser::read(components).unwrap(), 1),
@@ -124,10 +124,10 @@ fn availability_includes_detection_time() {
         0.01,
     );
     for (extra, expected) in [
-        ("[call.users.app]\ntries = 2", 1e-6),
+        ("[call.users.app]\nattempts = 2", 1e-6),
         // Half the requests need a retry, and a tenth get one.
-        ("[call.users.app]\ntries = 2\nbudget = \"10%\"", 0.0008),
-        ("[shared.zone]\ncount = 2\nup = \"99.9%\"", 0.002),
+        ("[call.users.app]\nattempts = 2\nretry_budget = \"10%\"", 0.0008),
+        ("[shared.zone]\ncount = 2\navailability = \"99.9%\"", 0.002),
     ] {
         near(downtime(&fixture("slow-detection", extra)), expected, 0.01);
     }
@@ -139,12 +139,12 @@ fn availability_includes_the_errors_that_retries_do_not_hide() {
     near(downtime(&system), 0.05, 0.001);
     assert_eq!(report(&system)[5].findings[0].mark, MISSED);
     near(
-        downtime(&fixture("steady-errors", "[call.users.app]\ntries = 2")),
+        downtime(&fixture("steady-errors", "[call.users.app]\nattempts = 2")),
         0.0025,
         0.001,
     );
     near(
-        downtime(&fixture("steady-errors", "[call.users.app]\nat_once = 2")),
+        downtime(&fixture("steady-errors", "[call.users.app]\nfan_out = 2")),
         0.0975,
         0.001,
     );
@@ -152,7 +152,7 @@ fn availability_includes_the_errors_that_retries_do_not_hide() {
 
 #[test]
 fn timeouts_and_rejections_at_peak_load_miss_the_availability_target() {
-    for extra in ["[call.users.app]\ntime_out = \"3 ms\"", "slots = 1\nwaiting = 0"] {
+    for extra in ["[call.users.app]\ntimeout = \"3 ms\"", "concurrency = 1\nqueue_limit = 0"] {
         let system = fixture("steady-errors", extra).with("component.app.error_rate", 0.0);
         assert_eq!(
             report(&system)[5].findings[0].mark,
@@ -256,7 +256,7 @@ fn busy_queues_that_miss_their_slo_never_pass_by_chance() {
         let system = system(
             &slo,
             per_s,
-            "[part.a]\nmachines = 1\nslots = 1\ntakes = { mean = \"10 ms\" }",
+            "[component.a]\nreplicas = 1\nconcurrency = 1\nlatency = { mean = \"10 ms\" }",
         );
         for seed in 1..=25 {
             let result = SteadyState::quick(&system, Effort::of(&system, seed)).on_time;
@@ -276,7 +276,7 @@ fn overload_misses_the_slo_and_reports_the_growth_of_the_backlog() {
     );
     assert_says(&sections[3], "no steady state");
     assert_eq!(downtime(&system), 1.0);
-    near(downtime(&fixture("overload", "waiting = 10")), 1.0 / 6.0, 0.01);
+    near(downtime(&fixture("overload", "queue_limit = 10")), 1.0 / 6.0, 0.01);
     let larger = system.with("component.a.concurrency", 4.0);
     let (_, ranking) = against(&larger, &system, super::effort(&system).times(0.05)).unwrap();
     assert_says(&ranking, "(the first) is ahead");
@@ -292,10 +292,10 @@ fn overload_too_slight_to_show_in_a_run_misses_only_the_slo_that_it_affects() {
 /// A web tier with 20 workers that calls `dep`, at 100 requests/s.
 fn web_calling(rest: &str) -> System {
     let web = r#"
-        promise = "99% within 300 ms"
-        up = "99.9%"
-        load.requests = "100/s"
-        part.web = { machines = 2, slots = 10, takes = "5 ms", asks = "dep" }
+        slo = "99% within 300 ms"
+        availability = "99.9%"
+        load.rate = "100/s"
+        component.web = { replicas = 2, concurrency = 10, latency = "5 ms", calls = "dep" }
     "#;
     system_analyser::read(&format!("{web}{rest}")).unwrap()
 }
@@ -303,9 +303,9 @@ fn web_calling(rest: &str) -> System {
 /// A queue called `jobs` that receives 100 items/s and feeds `worker`.
 fn queue_feeding(queue_keys: &str, rest: &str) -> System {
     let queue = format!(
-        r#"[part.jobs]
+        r#"[component.jobs]
         kind = "queue"
-        feeds = "worker"
+        consumer = "worker"
         {queue_keys}"#
     );
     system("99% within 100 ms", 100.0, &format!("{queue}\n{rest}"))
@@ -313,23 +313,23 @@ fn queue_feeding(queue_keys: &str, rest: &str) -> System {
 
 #[test]
 fn nothing_stops_calls_to_a_dead_dependency_that_has_no_replica() {
-    const DB: &str = r#"part.db = { kind = "store", takes = "10 ms" }"#;
+    const DB: &str = r#"component.db = { kind = "store", latency = "10 ms" }"#;
     for (dep, db, replicas, expected) in [
         (r#"kind = "third party""#, "", "", 0.0),
         (
-            r#"kind = "cache", machines = 1, in_front_of = "db", hits = "90%""#,
+            r#"kind = "cache", replicas = 1, backend = "db", hit_rate = "90%""#,
             DB,
             "",
             0.0,
         ),
         // Only the requests for one shard in four wait.
-        (r#"kind = "store", shards = 4, copies = 1"#, "", "machines = 1,", 0.75),
+        (r#"kind = "store", shards = 4, replicas = 1"#, "", "replicas = 1,", 0.75),
     ] {
         let system = web_calling(&format!(
-            r#"part.dep = {{ {dep}, takes = "2 ms" }}
+            r#"component.dep = {{ {dep}, latency = "2 ms" }}
             {db}
-            call.web.dep = {{ time_out = "310 ms", optional = true }}
-            fault.f = {{ part = "dep", {replicas} is = "silent", lasts = "2 min" }}"#
+            call.web.dep = {{ timeout = "310 ms", optional = true }}
+            fault.f = {{ component = "dep", {replicas} kind = "down", duration = "2 min" }}"#
         ));
         let result = inject(&system, 1);
         assert!(
@@ -344,9 +344,9 @@ fn nothing_stops_calls_to_a_dead_dependency_that_has_no_replica() {
 #[test]
 fn an_optional_call_deep_in_the_graph_that_exhausts_the_entry_point_is_flagged() {
     let [.., faults, availability] = report(&web_calling(
-        r#"part.dep = { machines = 2, slots = 500, takes = "10 ms", asks = "features" }
-        part.features = { kind = "store", copies = 1, takes = "2 ms", up = "99.5%" }
-        call.dep.features = { time_out = "800 ms", optional = true }"#,
+        r#"component.dep = { replicas = 2, concurrency = 500, latency = "10 ms", calls = "features" }
+        component.features = { kind = "store", replicas = 1, latency = "2 ms", availability = "99.5%" }
+        call.dep.features = { timeout = "800 ms", optional = true }"#,
     ));
     assert_says(&faults, "Requests can succeed without features, but");
     assert_eq!(availability.findings[0].mark, MISSED);
@@ -356,8 +356,8 @@ fn an_optional_call_deep_in_the_graph_that_exhausts_the_entry_point_is_flagged()
 fn a_rare_call_that_exhausts_the_workers_does_not_pass_the_availability_target() {
     // Five calls a second that each wait for 20 s need 100 workers, so nearly every request fails while dep is down.
     let system = web_calling(
-        r#"part.dep = { kind = "third party", takes = "20 ms", up = "99%" }
-        call.web.dep = { share = "5%", time_out = "20 s", optional = true }"#,
+        r#"component.dep = { kind = "third party", latency = "20 ms", availability = "99%" }
+        call.web.dep = { share = "5%", timeout = "20 s", optional = true }"#,
     );
     let [.., availability] = report(&system);
     assert_eq!(availability.findings[0].mark, MISSED);
@@ -370,17 +370,17 @@ fn a_rare_call_that_exhausts_the_workers_does_not_pass_the_availability_target()
 #[test]
 fn an_optional_dependency_that_stalls_a_queue_is_flagged() {
     let system = queue_feeding(
-        r#"promise = "99% within 60 s""#,
-        r#"[part.worker]
-        machines = 2
-        slots = 4
-        takes = "10 ms"
-        asks = "stats"
-        [part.stats]
+        r#"slo = "99% within 60 s""#,
+        r#"[component.worker]
+        replicas = 2
+        concurrency = 4
+        latency = "10 ms"
+        calls = "stats"
+        [component.stats]
         kind = "third party"
-        takes = "5 ms"
+        latency = "5 ms"
         [call.worker.stats]
-        time_out = "1 s"
+        timeout = "1 s"
         optional = true"#,
     );
     let faults = &small_report(&system)[4];
@@ -400,14 +400,14 @@ fn an_optional_dependency_that_stalls_a_queue_is_flagged() {
 fn recovery_fails_from_the_load_that_saturates_the_bottleneck() {
     // Each system is 80% busy, so it saturates at 125 requests/s.
     for system in [
-        web_calling(r#"part.dep = { kind = "store", copies = 1, slots = 2, takes = "16 ms" }"#),
+        web_calling(r#"component.dep = { kind = "store", replicas = 1, concurrency = 2, latency = "16 ms" }"#),
         web_calling(
-            r#"part.dep = { kind = "third party", takes = { p50 = "150 ms", p99 = "270 ms" } }
-            call.web.dep.time_out = "5 s""#,
+            r#"component.dep = { kind = "third party", latency = { p50 = "150 ms", p99 = "270 ms" } }
+            call.web.dep.timeout = "5 s""#,
         ),
         queue_feeding(
-            r#"promise = "99% within 60 s""#,
-            "[part.worker]\nmachines = 2\nslots = 1\ntakes = \"16 ms\"",
+            r#"slo = "99% within 60 s""#,
+            "[component.worker]\nreplicas = 2\nconcurrency = 1\nlatency = \"16 ms\"",
         ),
     ] {
         let all = text(&Report::of(&system, super::effort(&system).times(0.1)).crossovers());
@@ -418,7 +418,7 @@ fn recovery_fails_from_the_load_that_saturates_the_bottleneck() {
 
 #[test]
 fn a_service_time_given_without_a_key_is_not_called_a_default() {
-    let system = web_calling(r#"part.dep = { machines = 1, takes = "10 ms" }"#);
+    let system = web_calling(r#"component.dep = { replicas = 1, latency = "10 ms" }"#);
     let is_assumed = |key: &str| {
         system
             .parameters()
@@ -434,17 +434,17 @@ fn a_service_time_given_without_a_key_is_not_called_a_default() {
 fn drain_time_follows_from_the_backlog_after_other_faults() {
     // Capacity is 125 items/s, so a backlog drains at 25/s. The SLO tolerates a backlog of 3,000.
     for (queue_keys, fault, backlog) in [
-        ("", "part = 'worker'\nis = 'slow'\nby = 5", (100.0 - 25.0) * 600.0),
+        ("", "component = 'worker'\nkind = 'slow'\nfactor = 5", (100.0 - 25.0) * 600.0),
         (
             "",
-            "part = 'worker'\nis = 'frozen'\nmachines = 1",
+            "component = 'worker'\nkind = 'frozen'\nreplicas = 1",
             (100.0 - 62.5) * 600.0,
         ),
-        ("waiting = 10000", "part = 'worker'\nis = 'frozen'", 10_000.0),
+        ("queue_limit = 10000", "component = 'worker'\nkind = 'frozen'", 10_000.0),
     ] {
         let system = queue_feeding(
-            &format!("promise = '99% within 30 s'\n{queue_keys}"),
-            &format!("[part.worker]\nmachines = 2\nslots = 1\ntakes = '16 ms'\n[fault.f]\nlasts = '10 min'\n{fault}"),
+            &format!("slo = '99% within 30 s'\n{queue_keys}"),
+            &format!("[component.worker]\nreplicas = 2\nconcurrency = 1\nlatency = '16 ms'\n[fault.f]\nduration = '10 min'\n{fault}"),
         );
         near(recovery_time(&system, 1), (backlog - 3_000.0) / 25.0, 0.12);
     }
@@ -454,18 +454,18 @@ fn drain_time_follows_from_the_backlog_after_other_faults() {
 fn overload_is_found_behind_a_timeout_a_cache_and_a_quorum() {
     for (rest, expected) in [
         (
-            r#"part.dep = { kind = "third party", takes = "245 ms" }
-            call.web.dep.time_out = "5 s""#,
+            r#"component.dep = { kind = "third party", latency = "245 ms" }
+            call.web.dep.timeout = "5 s""#,
             "That requires 25 workers, and it has 20. The backlog grows by about 20 requests/s",
         ),
         (
-            r#"part.dep = { kind = "cache", in_front_of = "db", hits = "80%", takes = "1 ms" }
-            part.db = { kind = "store", copies = 1, slots = 1, takes = "100 ms" }"#,
+            r#"component.dep = { kind = "cache", backend = "db", hit_rate = "80%", latency = "1 ms" }
+            component.db = { kind = "store", replicas = 1, concurrency = 1, latency = "100 ms" }"#,
             "That requires 2 workers, and it has 1. The backlog grows by about 10 requests/s",
         ),
         (
-            r#"part.dep = { kind = "store", copies = 3, slots = 1, takes = "15 ms" }
-            call.web.dep.copies = "most""#,
+            r#"component.dep = { kind = "store", replicas = 3, concurrency = 1, latency = "15 ms" }
+            call.web.dep.quorum = "majority""#,
             "That requires 4.5 workers, and it has 3. The backlog grows by about 100 requests/s",
         ),
     ] {
@@ -478,10 +478,10 @@ fn overload_is_found_behind_a_timeout_a_cache_and_a_quorum() {
 
 #[test]
 fn a_short_timeout_or_load_shedding_keeps_the_caller_from_overload() {
-    for (dep, timeout) in [("", "100 ms"), ("waiting = 0,", "5 s")] {
+    for (dep, timeout) in [("", "100 ms"), ("queue_limit = 0,", "5 s")] {
         let system = web_calling(&format!(
-            r#"part.dep = {{ machines = 1, slots = 2, {dep} takes = "1 s" }}
-            call.web.dep = {{ time_out = "{timeout}", optional = true }}"#
+            r#"component.dep = {{ replicas = 1, concurrency = 2, {dep} latency = "1 s" }}
+            call.web.dep = {{ timeout = "{timeout}", optional = true }}"#
         ));
         let overloaded: Vec<_> = Overload::all(&system)
             .iter()
