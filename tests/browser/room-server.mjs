@@ -58,10 +58,9 @@ export class RoomServer {
     return response.json();
   }
 
-  /** Shows a design's first prediction. @param {string} design */
-  async ask(design) {
-    await this.request('order', { design });
-    await this.request('order', { go: { step: 'commit' } });
+  /** Goes to a slide, by default in its own design's deck. @param {string} slide An ID such as `04/brief`. */
+  go(slide, show = slide.split('/')[0]) {
+    return this.request('command', { slide: { show, slide } });
   }
 
   /** Joins a phone that has no browser, and returns its key. @param {number} number */

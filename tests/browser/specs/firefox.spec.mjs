@@ -138,7 +138,7 @@ test('from disk, other pages know of a commit, and keep each review comment once
 
 test('a phone joins a room and commits an interval', async ({ tab, room }) => {
   await room.start();
-  await room.ask('04-retry-storm');
+  await room.go('04/predict-stall_tries');
   await tab.setViewport({ width: 360, height: 740 });
   await tab.goto(room.links.phones);
   await tab.locator('#join button').click();

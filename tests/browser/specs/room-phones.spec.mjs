@@ -28,7 +28,7 @@ const test = base.extend({
     await (await context.newCDPSession(phone)).send('Browser.setDownloadBehavior', { behavior: 'default' });
 
     await room.start();
-    await room.ask(DESIGN);
+    await room.go('04/predict-stall_tries');
     await phone.goto(room.links.phones.replace('127.0.0.1', INSECURE_HOST));
     await phone.locator('#join button').click();
     await use(phone);
@@ -58,7 +58,7 @@ test('over plain HTTP, a phone commits, and every export saves and opens again',
   await test.step('the phone and the saved board keep their colours without light-dark()', async () => {
     expect(await fallbackDifferences(phone)).toBe('');
     const board = await phone.context().newPage();
-    await board.setContent(await room.request('board'));
+    await board.setContent(await room.request(`board?design=${DESIGN}&groups=false`));
     expect(await fallbackDifferences(board)).toBe('');
     await board.close();
   });

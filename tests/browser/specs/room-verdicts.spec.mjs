@@ -8,7 +8,7 @@ const DESIGN = '08-coast-to-coast-failover';
 
 test('a phone gives both verdicts, and the projector shows the counts beside ours', async ({ context, page, room }) => {
   /** @param {string} id */
-  const go = (id, show = '08') => room.request('order', { slide: { show, slide: `08/${id}` } });
+  const go = (id, show = '08') => room.go(`08/${id}`, show);
   /** @param {string} name */
   async function vote(name) {
     await page.getByRole('button', { name }).click();
@@ -30,7 +30,7 @@ test('a phone gives both verdicts, and the projector shows the counts beside our
   await go('debate-vote');
   await expect(page.locator('#ballot button')).toHaveCount(2);
   const other = await room.join(2);
-  await room.request('vote', { design: DESIGN, round: 'first', side: 'a' }, other);
+  await room.request('vote', { design: DESIGN, round: 'first', side: 'a', sequence: 1 }, other);
   await go('debate-outcome');
   await expect(projector.locator('.slide-counts b')).toHaveText(['1 → 0', '0 → 0']);
   expect(await overflowing(projector)).toEqual([]);

@@ -8,6 +8,7 @@ import { test as base, expect } from '../test.mjs';
 /** @typedef {(url: string, options?: { width?: number, height?: number, locale?: string, script?: () => void }) => Promise<Page>} Open */
 
 const DESIGN = '04-retry-storm';
+const PREDICTION = '04/predict-stall_tries';
 const MARKUP = '<img src=x>';
 
 /** `open` uses a new browser profile each time. @type {ReturnType<typeof base.extend<{open: Open}>>} */
@@ -50,13 +51,13 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   const others = await Promise.all(Array.from({ length: 23 }, (_, i) => room.join(i)));
 
   // Next dismisses the QR code without skipping the slide behind it.
-  await room.request('order', { slide: { show: '04', slide: '04/brief' } });
-  await room.request('order', { invite: true });
+  await room.go('04/brief');
+  await room.request('command', { invite: true });
   for (const page of [projector, speaker]) await shows(page, 'main', /Join on your phone.*24 joined/);
   await press(speaker, 'Next');
   await shows(projector, '[data-id="04/brief"] .slide-footer', 'Join: http');
 
-  await room.ask(DESIGN);
+  await room.go(PREDICTION);
   await shows(phone, '#notes', '400');
   await answer(phone, '100', '1.800');
   await shows(phone, '#fix', 'mean 1800 or 1.8?');
@@ -89,7 +90,7 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   const letter = projector.locator('.interval-bar span').last();
   await expect(letter).toHaveText('X');
   expect(await letter.evaluate(label => parseFloat(getComputedStyle(label).fontSize))).toBeGreaterThanOrEqual(20);
-  await room.request('order', { names: true });
+  await room.request('command', { names: true });
   await expect(letter).toHaveText(MARKUP);
   await projector.keyboard.press('PageDown');
   await shows(projector, '.slide-tally', '1 of 24 intervals hit');
@@ -103,7 +104,7 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   await answer(phone, '30', '40');
   await shows(phone, '#answer', 'was late');
 
-  await room.request('order', { go: { step: 'exercise' } });
+  await room.go('04/exercise');
   await expect(phone.locator('#slide a')).toHaveAttribute('href', new RegExp(`^/book/designs/${DESIGN}/exercise.html`));
   await expect(speaker.locator('.slide-address').first()).toHaveText(
     new RegExp(`/book/${DESIGN.slice(0, 2)}/\\w+\\.html$`),
@@ -112,7 +113,7 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
     ['vote', 'a', 'First vote'],
     ['revote', 'b', 'Second vote'],
   ]) {
-    await room.request('order', { go: { step: 'debate', phase } });
+    await room.go(`04/debate-${phase}`);
     await expect(phone.locator('#side-a')).toHaveAttribute('aria-pressed', 'false');
     await phone.locator(`#side-${side}`).click();
     await shows(phone, '#voted', label);
@@ -125,7 +126,7 @@ test('a class of 24 predicts and votes, across a restart in mid-question', async
   await shows(projector, '.slide-sides', /1 → 0.*0 → 1/s);
 
   // A number that the book gives in words stays within its sentence.
-  await room.request('order', { slide: { show: '08', slide: '08/debate-model' } });
+  await room.go('08/debate-model');
   await expect(phone.locator('#slide .said').first()).toHaveCSS('display', 'inline');
 
   await phone.goto(new URL('/lead', room.links.phones).href);
@@ -139,7 +140,7 @@ test('a phone keeps its draft and unsent answer through tabs, reloads and modera
 }) => {
   problems.allow(/404.*\/no\/such\/page$/);
   await room.startFrom('0.3.0');
-  await room.ask(DESIGN);
+  await room.go(PREDICTION);
   const { origin, hash } = new URL(room.links.phones);
   const phone = await open(`${origin}/no/such/page`);
   // Release 0.3.0 wrote this storage. Its draft is moved to a question that the deck asks.
@@ -160,7 +161,7 @@ test('a phone keeps its draft and unsent answer through tabs, reloads and modera
   await phone.locator('[name=reason]').fill('first tab');
   await expect.poll(() => tab.evaluate(() => JSON.stringify(localStorage))).toContain('first tab');
   await tab.locator('[name=high]').fill('9');
-  await phone.route(/\/api\/commit\?compact=true$/, route => route.abort());
+  await phone.route(/\/api\/commit$/, route => route.abort());
   await press(phone, /^Commit 1.5 to 9/);
   await phone.reload();
   await shows(phone, '#answer', 'Sending');
@@ -206,12 +207,12 @@ test('a phone keeps its draft and unsent answer through tabs, reloads and modera
 
 test('hidden tabs hold no connection, and a slow command is explained @nightly', async ({ room, open }) => {
   await room.start();
-  await room.request('order', { slide: { show: '04', slide: '04/hook' } });
+  await room.go('04/hook');
   const speaker = await open(room.links.instructor, { width: 1280 });
   const tab = await speaker.context().newPage();
   /** @type {Set<unknown>} */
   const longPolls = new Set();
-  tab.on('request', request => request.url().includes('&seen=') && longPolls.add(request));
+  tab.on('request', request => request.url().includes('?seen=') && longPolls.add(request));
   tab.on('requestfinished', request => longPolls.delete(request));
   tab.on('requestfailed', request => longPolls.delete(request));
   // A headless browser never hides a tab.
@@ -222,12 +223,10 @@ test('hidden tabs hold no connection, and a slow command is explained @nightly',
     }, hidden);
   await tab.goto(room.links.instructor);
   await expect.poll(() => longPolls.size).toBe(1);
-  await Promise.all([tab.waitForResponse(/compact=true$/), setHidden(true)]);
+  await Promise.all([tab.waitForResponse(/\/api\/view$/), setHidden(true)]);
 
   const [command] = await Promise.all([
-    new Promise(
-      resolve => void speaker.route(/\/api\/order\?compact=true$/, resolve).then(() => press(speaker, 'Next')),
-    ),
+    new Promise(resolve => void speaker.route(/\/api\/command$/, resolve).then(() => press(speaker, 'Next'))),
     shows(speaker, '.deck-problem', 'Close any other windows'),
   ]);
   expect(longPolls.size).toBe(0);
@@ -244,7 +243,7 @@ test('a phone has the short wording, takes natural numbers and is told of a near
     ['en-GB', 'de-DE'].map(locale => open(room.links.phones, { height: 640, locale })),
   );
   for (const page of [phone, german]) await press(page, 'Join');
-  await room.request('order', { slide: { show: '04', slide: '04/predict-useful_after' } });
+  await room.go('04/predict-useful_after');
   await shows(phone, '#question h2', (await room.request('view')).slide.title);
   await expect(phone.locator('#form .main')).toBeInViewport({ ratio: 1 });
   expect((await phone.locator('[name=low]').boundingBox())?.y).toBeLessThan(320);
@@ -254,14 +253,14 @@ test('a phone has the short wording, takes natural numbers and is told of a near
   await press(phone, /^Commit 5 to 50/);
   await shows(phone, '#answer', 'Committed: 5 to 50');
 
-  await room.ask(DESIGN);
+  await room.go(PREDICTION);
   for (const page of [phone, german]) await shows(page, '#question h2', 'per second');
   await answer(phone, '1,500', '1,600');
   await answer(german, '1,500', '2000');
   await press(german, 'Use 1500');
   await press(german, /^Commit 1500 to 2000/);
   for (const page of [phone, german]) await shows(page, '#answer', 'Committed: 1500');
-  await room.request('order', { reveal: 'stall_tries' });
+  await room.go('04/result-stall_tries');
   await shows(phone, '#answer', 'Just outside. The result is 1,619');
   await shows(phone, '#score', '0 hits out of 1');
   const projector = await open(room.links.projector, { width: 1280 });
@@ -272,16 +271,16 @@ test('after a rehearsal, the speaker sees closed questions and can reopen them @
   await room.start();
   const speaker = await open(room.links.instructor, { width: 1280 });
   const key = await room.join(1);
-  await room.ask(DESIGN);
-  await room.request('order', { go: { step: 'intervals', question: 'stall_tries' } });
+  await room.go(PREDICTION);
+  await room.go('04/intervals-stall_tries');
   const answers = { stall_tries: { low: '1000', high: '2000' } };
   await room.request('commit', { design: DESIGN, groups: false, answers }, key);
   await shows(speaker, '.speaker-notice', 'This question is closed. 1 late answer is not counted.');
   await press(speaker, 'Reopen');
   await shows(speaker, '.speaker-phones', '1 of 1 answered');
 
-  await room.request('order', { reveal: 'stall_tries' });
-  await room.ask(DESIGN);
+  await room.go('04/result-stall_tries');
+  await room.go(PREDICTION);
   await shows(speaker, '.speaker-notice', 'Its result has been shown.');
   await expect(speaker.locator('.speaker-notice button')).toHaveCount(0);
 
@@ -289,22 +288,16 @@ test('after a rehearsal, the speaker sees closed questions and can reopen them @
     ['Only reset the timers', /Closed · 1 of 1/],
     ['Start again and reopen', /Phones1 of 1/],
   ]) {
-    await room.request('order', { reveal: 'stall_tries' });
+    await room.go('04/result-stall_tries');
     await shows(speaker, '.speaker-phones', '1 hit');
     await press(speaker, 'Slides');
     await press(speaker, 'Start again');
     await expectAccessible(speaker);
     await press(speaker, choice);
     await shows(speaker, '.speaker-pace', 'not started');
-    await room.ask(DESIGN);
+    await room.go(PREDICTION);
     await shows(speaker, '.speaker-phones', turnout);
   }
-
-  // The deck has no slide for this question.
-  await room.request('order', { reveal: 'held_back' });
-  await shows(speaker, '.speaker-slides > .slide-screen', /The result is \d.*shard/s);
-  await press(speaker, 'Next');
-  await shows(speaker, '.speaker-phones', '1 of 1 answered');
 
   await speaker.clock.setFixedTime(Date.now() + 7 * 24 * 3_600_000);
   await shows(speaker, '.speaker-notice', 'left over');
@@ -317,10 +310,10 @@ test('phones get the question for groups, and the speaker’s link opens a race'
   await room.start();
   const phone = await open(room.links.phones);
   await press(phone, 'Join');
-  await room.request('order', { slide: { show: 'second', slide: '09/approve' } });
+  await room.go('09/approve', 'second');
   await shows(phone, '#inside', /Would you approve this.*Under review.*Read the brief/s);
 
-  await room.request('order', { slide: { show: 'second', slide: '09/gap' } });
+  await room.go('09/gap', 'second');
   const speaker = await open(room.links.instructor, { width: 1280 });
   const [tab] = await Promise.all([
     speaker.context().waitForEvent('page'),
@@ -356,7 +349,7 @@ test('a file from 0.13.0 resumes on a prediction that is now optional, with its 
     ['17/result-unanswered_a', '1 of 2 intervals hit'],
     ['second/block-5', 'Lunch'],
   ]) {
-    await room.request('order', { slide: { show: 'second', slide: id } });
+    await room.go(id, 'second');
     await expect(slide).toHaveAttribute('data-id', id);
     await expect(slide).toContainText(text);
   }

@@ -35,7 +35,7 @@ export async function ask(path, key, body, once = false) {
     const stop = new AbortController();
     // The room answers within 20 s. A phone that was asleep does not wait for that, and a hidden tab ends its long poll.
     const timer = setTimeout(() => once || stop.abort('silence'), body === undefined ? 30_000 : 10_000);
-    const awake = () => once || (document.hidden && !path.includes('&seen=')) || stop.abort();
+    const awake = () => once || (document.hidden && !path.includes('?seen=')) || stop.abort();
     document.addEventListener('visibilitychange', awake);
     try {
       const headers = { Authorization: `Bearer ${key}`, 'Content-Type': 'application/json' };
@@ -61,7 +61,7 @@ export async function ask(path, key, body, once = false) {
       document.removeEventListener('visibilitychange', awake);
     }
     // A long poll would hide for 20 s that the room is back.
-    path = path.replace(/&seen=.*/, '');
+    path = path.replace(/\?seen=.*/, '');
     // Jitter spreads out the phones' retries.
     await new Promise(done => setTimeout(done, 500 + 1500 * Math.random()));
   }
@@ -87,14 +87,14 @@ const nextCheck = () =>
 
 /** Shows each new view, until the key is rejected. @param {string} key @param {(view: View) => void} show */
 export async function follow(key, show) {
-  for (let path = 'view?compact=true'; ;) {
+  for (let path = 'view'; ;) {
     /** @type {View} */
     const view = await ask(path, key);
     show(view);
     // A browser opens only six connections to a server, so a hidden tab must not hold one with a long poll.
     const wasHidden = document.hidden;
     if (wasHidden) await nextCheck();
-    path = wasHidden ? 'view?compact=true' : `view?compact=true&seen=${view.version}`;
+    path = wasHidden ? 'view' : `view?seen=${view.version}`;
   }
 }
 

@@ -24,10 +24,10 @@ export function showBallot(key, view, show) {
     sequence = Math.max(Date.now(), sequence + 1, (poll?.sequence ?? 0) + 1);
     const request = { design: view.design?.folder, round, side, sequence };
     unsent += 1;
-    say('#trouble', '');
+    say('#alert', '');
     show();
     queue = queue.then(async () => {
-      const next = await ask('vote?compact=true', key, request).catch(complain);
+      const next = await ask('vote', key, request).catch(complain);
       unsent -= 1;
       show(next);
     });

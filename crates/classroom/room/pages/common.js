@@ -42,6 +42,9 @@ function saveInHistory() {
   }
 }
 
+/** The names under which each role's access key is stored. */
+export const ACCESS_KEY_NAMES = { instructor: 'lead', projector: 'wall' };
+
 /** Local storage, read afresh every time because another tab may have written to it. */
 export const kept = {
   /** @param {string} name */

@@ -24,7 +24,7 @@ function entryRow(key, kind, { id, name, removed, code, label, first }) {
   const verb = removed ? 'Restore' : 'Remove';
   const details = [removed && 'removed', code, label && `labelled ${label}`, first && `first answer ${first}`];
   const toggle = async () => {
-    await ask(`${verb.toLowerCase()}?compact=true`, key, { [kind]: id }, true);
+    await ask(verb.toLowerCase(), key, { [kind]: id }, true);
   };
   return make(
     'li',
@@ -37,7 +37,7 @@ function entryRow(key, kind, { id, name, removed, code, label, first }) {
   );
 }
 
-/** @param {View['wall']['intervals']} intervals */
+/** @param {View['projector']['intervals']} intervals */
 const answerRows = intervals =>
   [...(intervals ?? [])]
     .sort((a, b) => a.low + a.high - b.low - b.high)
@@ -97,12 +97,12 @@ async function watchRejections(key, list) {
 
 /**
  * Builds the controls, and returns the function that updates them.
- * @param {HTMLElement} element @param {string} key @param {(command: unknown) => Promise<void>} order
+ * @param {HTMLElement} element @param {string} key @param {(command: unknown) => Promise<void>} send
  */
-export function roomControls(element, key, order) {
+export function roomControls(element, key, send) {
   const [invite, groups, names, late] = ['invite', 'groups', 'names', 'late'].map(name => {
     const box = make('input', { type: 'checkbox' });
-    box.addEventListener('change', () => attempt(() => order({ [name]: box.checked })));
+    box.addEventListener('change', () => attempt(() => send({ [name]: box.checked })));
     return box;
   });
   const [answers, worksheets, people, boards, rejections] = Array.from({ length: 5 }, () => make('ul'));
@@ -141,21 +141,23 @@ export function roomControls(element, key, order) {
   attempt(() => watchRejections(key, rejections));
 
   return (/** @type {View} */ view) => {
-    const { lead, wall, slide } = view;
-    [groups.checked, names.checked, late.checked] = [view.groups, lead.names, lead.late.counted];
-    invite.checked = wall.inviting;
-    lateCount.textContent = lead.late.answers ? `(${lead.late.answers} to this question)` : '';
-    reopenWarning.hidden = !lead.revealed;
-    fill(actions, [slide.question, wall.closed, Boolean(view.clock)], () => [
-      button('Reopen this question', () => order({ hide: slide.question }), { disabled: !wall.closed }),
-      button('Restart the timer', () => order('restart'), { disabled: !view.clock }),
-      wall.count.seats ? button('Print seat codes', () => printSlips(key)) : '',
+    const { instructor, projector, slide } = view;
+    [groups.checked, names.checked, late.checked] = [view.groups, instructor.names, instructor.late.counted];
+    invite.checked = projector.inviting;
+    lateCount.textContent = instructor.late.answers ? `(${instructor.late.answers} to this question)` : '';
+    reopenWarning.hidden = !instructor.revealed;
+    fill(actions, [slide.question, projector.closed, Boolean(view.clock)], () => [
+      button('Reopen this question', () => send({ hide: slide.question }), { disabled: !projector.closed }),
+      button('Restart the timer', () => send('restart'), { disabled: !view.clock }),
+      projector.count.seats ? button('Print seat codes', () => printSlips(key)) : '',
     ]);
-    fill(answers, wall.intervals, () => answerRows(wall.intervals));
-    fill(worksheets, lead.worksheets, () => lead.worksheets.map(entry => entryRow(key, 'worksheet', entry)));
-    fill(people, lead.people, () => lead.people.map(entry => entryRow(key, 'person', entry)));
-    fill(boards, lead.boards, () =>
-      lead.boards.map(round =>
+    fill(answers, projector.intervals, () => answerRows(projector.intervals));
+    fill(worksheets, instructor.worksheets, () =>
+      instructor.worksheets.map(entry => entryRow(key, 'worksheet', entry)),
+    );
+    fill(people, instructor.people, () => instructor.people.map(entry => entryRow(key, 'person', entry)));
+    fill(boards, instructor.boards, () =>
+      instructor.boards.map(round =>
         make(
           'li',
           {},

@@ -1,6 +1,6 @@
 // Connects the book's slides to the room. The server holds the position and the timers, and every window follows it.
 import { ask, complain, follow, isStale, onProblem, timeLeft } from './api.js';
-import { fromAddress, kept } from './common.js';
+import { ACCESS_KEY_NAMES, fromAddress, kept } from './common.js';
 import { roomControls } from './controls.js';
 
 /** @import { View } from './types.js' */
@@ -9,9 +9,9 @@ const SLOW_MS = 2000;
 const SLOW =
   'Still waiting for the room, so there is no need to press again. Close any other windows that show this room, because they share a few connections.';
 
-const role = new URLSearchParams(location.search).get('view') === 'projector' ? 'wall' : 'lead';
-const key = fromAddress() || kept.get(role) || '';
-kept.set(role, key);
+const role = new URLSearchParams(location.search).get('view') === 'projector' ? 'projector' : 'instructor';
+const key = fromAddress() || kept.get(ACCESS_KEY_NAMES[role]) || '';
+kept.set(ACCESS_KEY_NAMES[role], key);
 
 /** @type {((state: object) => void)[]} */
 const listeners = [];
@@ -24,7 +24,7 @@ const slowCommands = new Set();
 /** @type {((view: View) => void) | undefined} */
 let updateControls;
 
-/** @param {View['wall']} wall */
+/** @param {View['projector']} projector */
 function invitation({ address, code, scan }) {
   const help = code ? 'Not loading? Turn off mobile data.' : 'Enter the code on your seat’s slip.';
   return {
@@ -36,24 +36,24 @@ function invitation({ address, code, scan }) {
 }
 
 /** @param {View} view */
-function roomState({ wall, lead, debate, verdict, slide }) {
-  const { count } = wall;
+function roomState({ projector, instructor, debate, verdict, slide }) {
+  const { count } = projector;
   const poll = verdict ?? debate;
   return {
-    join: invitation(wall),
-    inviting: wall.inviting,
+    join: invitation(projector),
+    inviting: projector.inviting,
     people: count.joined,
-    ...(slide.question && { answered: count.answered, expected: count.of, closed: wall.closed }),
-    ...(lead && {
-      late: lead.late.counted ? 0 : lead.late.answers,
-      revealed: lead.revealed,
-      reopenable: lead.reopenable,
+    ...(slide.question && { answered: count.answered, expected: count.of, closed: projector.closed }),
+    ...(instructor && {
+      late: instructor.late.counted ? 0 : instructor.late.answers,
+      revealed: instructor.revealed,
+      reopenable: instructor.reopenable,
     }),
     ...(poll?.open && { answered: poll.voted, expected: count.joined }),
-    intervals: wall.intervals ?? undefined,
+    intervals: projector.intervals ?? undefined,
     totals: poll?.totals,
     gained: poll?.gained,
-    score: wall.score ?? undefined,
+    score: projector.score ?? undefined,
   };
 }
 
@@ -62,7 +62,6 @@ function publish() {
   const state = {
     show: latest?.position.show ?? null,
     slide: latest?.position.slide ?? null,
-    detour: latest?.detour ? { ...latest.slide, id: latest.detour } : undefined,
     clock: latest?.clock ? { left: timeLeft(latest.clock, receivedAt), running: latest.clock.runs } : null,
     began: latest?.began ?? null,
     problem: problem || (slowCommands.size ? SLOW : ''),
@@ -80,13 +79,13 @@ function receive(view) {
 }
 
 /** A command is never retried, because one that took effect much later would be a surprise. @param {unknown} command */
-async function order(command) {
+async function send(command) {
   const timer = setTimeout(() => {
     slowCommands.add(timer);
     publish();
   }, SLOW_MS);
   try {
-    receive(await ask('order?compact=true', key, command, true));
+    receive(await ask('command', key, command, true));
   } finally {
     clearTimeout(timer);
     if (slowCommands.delete(timer)) publish();
@@ -100,23 +99,23 @@ const driver = {
     publish();
   },
   /** @param {string} show @param {string} slide */
-  go: (show, slide) => order({ slide: { show, slide } }),
+  go: (show, slide) => send({ slide: { show, slide } }),
   /** @param {boolean} runs */
-  setRunning: runs => order({ runs }),
-  addMinute: () => order('more'),
+  setRunning: runs => send({ runs }),
+  addMinute: () => send('more'),
   /** @param {number} left */
-  setLeft: left => order({ left }),
-  closeInvitation: () => order({ invite: false }),
-  reset: () => order('reset'),
+  setLeft: left => send({ left }),
+  closeInvitation: () => send({ invite: false }),
+  reset: () => send('reset'),
   /** @param {string} question */
-  reopen: question => order({ hide: question }),
-  reopenAll: () => order('reopen'),
+  reopen: question => send({ hide: question }),
+  reopenAll: () => send('reopen'),
   get projectorUrl() {
-    return `/wall#${latest?.lead?.wall ?? ''}`;
+    return latest?.instructor?.projector_url ?? '';
   },
   /** @param {HTMLElement} element */
   mountControls(element) {
-    updateControls = roomControls(element, key, order);
+    updateControls = roomControls(element, key, send);
     if (latest) updateControls(latest);
   },
 };

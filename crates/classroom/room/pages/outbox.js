@@ -14,7 +14,7 @@ export const isSending = (key, { design, groups }, question) =>
 /** Retries until the room accepts or rejects the answer. @param {string} key @param {Submission} submission @returns {Promise<View>} */
 async function deliver(key, submission) {
   try {
-    return await ask('commit?compact=true', key, submission);
+    return await ask('commit', key, submission);
   } finally {
     const sent = JSON.stringify(submission);
     kept.set(

@@ -155,7 +155,7 @@ door.addEventListener('submit', async event => {
     // A personal code returns the key of the browser that first joined. Seat keys are shorter.
     if (key.length === own.length) kept.set('own', key);
     kept.set('code', code);
-    say('#trouble', '');
+    say('#alert', '');
     if (!door.hidden) inside();
   } catch (error) {
     complain(error);
@@ -163,15 +163,14 @@ door.addEventListener('submit', async event => {
 });
 
 /** @param {string} code */
-const group = code =>
-  ask('group?compact=true', key, { code }).then(view => (say('#trouble', ''), show(view)), complain);
+const group = code => ask('group', key, { code }).then(view => (say('#alert', ''), show(view)), complain);
 grouping.addEventListener('submit', event => {
   event.preventDefault();
   group(String(new FormData(grouping).get('code')).trim() || 'none');
 });
 one('#begin').addEventListener('click', () => group(''));
 
-onProblem(message => say('#trouble', message));
+onProblem(message => say('#alert', message));
 setInterval(() => say('#clock', clockText()), 250);
 
 // A code for another seat or room leads to the join form.

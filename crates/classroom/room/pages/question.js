@@ -107,7 +107,7 @@ function form(key, round, question, maxLength, show) {
     }
     const [low, high] = values().map(typed.bare);
     const sending = send(key, { ...round, answers: { [question.id]: { low, high, reason: reason.value } } });
-    say('#trouble', '');
+    say('#alert', '');
     show();
     one('#answer').focus();
     try {

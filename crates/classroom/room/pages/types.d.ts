@@ -61,12 +61,10 @@ interface Score {
   answers: number;
 }
 
-/** Phones get `phone`, the projector gets `wall`, and the instructor gets `wall` and `lead`. */
+/** Phones get `phone`, the projector gets `projector`, and the instructor gets `projector` and `instructor`. */
 export interface View {
   version: string;
   position: { show: string; slide: string };
-  /** The ID of a plain slide that is showing instead. */
-  detour: string | null;
   slide: {
     kind: string;
     title: string;
@@ -99,8 +97,8 @@ export interface View {
     score: Score;
     home: (Round & { title: string; answers: Answer[] })[];
   };
-  wall: {
-    count: { answered: number; of: number; what: string; joined: number; seats: number };
+  projector: {
+    count: { answered: number; of: number; joined: number; seats: number };
     address: string;
     code: string | null;
     inviting: boolean;
@@ -109,15 +107,14 @@ export interface View {
     intervals: { label: string; low: number; high: number; hit?: boolean; name?: string; reason?: string }[] | null;
     score: Score | null;
   };
-  lead: {
+  instructor: {
     names: boolean;
     late: { answers: number; counted: boolean };
-    closed: boolean;
     /** Whether the result of this slide's question has been shown. */
     revealed: boolean;
     /** How many of this show's questions are closed. */
     reopenable: number;
-    wall: string;
+    projector_url: string;
     people: Entry[];
     worksheets: Entry[];
     boards: (Round & { title: string })[];

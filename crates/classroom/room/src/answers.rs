@@ -24,7 +24,7 @@ struct RawAnswer {
 /// One or more answers from a phone, by question ID.
 #[derive(Deserialize)]
 pub(crate) struct Submission {
-    pub(crate) design: String,
+    design: String,
     /// Whether it is submitted for a group.
     pub(crate) groups: bool,
     answers: BTreeMap<String, RawAnswer>,
@@ -200,8 +200,8 @@ impl Room {
         score
     }
 
-    /// Parses and validates a submission without committing it.
-    pub(crate) fn read(&self, submission: &Submission) -> Result<Vec<(&Question, Answer)>, ApiError> {
+    /// Parses and validates a submission.
+    fn parse(&self, submission: &Submission) -> Result<Vec<Answer>, ApiError> {
         let Submission { design, groups, answers: typed } = submission;
         if typed.is_empty() || typed.keys().any(|id| self.deck.question(design, id).is_none()) {
             return invalid("That question is not available in this room. Please reload the page.");
@@ -210,7 +210,7 @@ impl Room {
         for question in &self.deck.designs[design].questions {
             let Some(raw) = typed.get(&question.id) else { continue };
             match raw.parse(question, self.store.stage.shown(design, &question.id), *groups) {
-                Ok(answer) => answers.push((question, answer)),
+                Ok(answer) => answers.push(answer),
                 Err(message) => _ = errors.insert(question.id.clone(), message),
             }
         }
@@ -238,7 +238,7 @@ impl Room {
     /// Adds answers to their worksheet. They may arrive after the room has moved on.
     pub(crate) fn commit(&mut self, me: usize, submission: &Submission) -> Result<(), ApiError> {
         self.ensure_not_removed(me)?;
-        let mut answers: Vec<Answer> = self.read(submission)?.into_iter().map(|(_, answer)| answer).collect();
+        let mut answers = self.parse(submission)?;
         let (design, groups) = (&submission.design, submission.groups);
         if groups {
             self.share(me, design)?;

@@ -12,6 +12,9 @@ use axum::response::{Html, IntoResponse, Redirect, Response};
 use axum::routing::{get, get_service};
 use tower_http::services::ServeDir;
 
+pub(crate) const INSTRUCTOR_PATH: &str = "/lead";
+pub(crate) const PROJECTOR_PATH: &str = "/wall";
+
 const CONTENT_SECURITY_POLICY: &str =
     "default-src 'self'; img-src 'self' data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 /// Module scripts run in document order with deferred ones, so the driver is ready before the book's scripts start.
@@ -74,8 +77,8 @@ pub(crate) fn router<S: Clone + Send + Sync + 'static>(book: &std::path::Path, s
     // Browsers carry the key in the fragment across a redirect.
     let to_slides = |query| get(Redirect::temporary(&format!("/book/{}?{query}", deck::PAGE)));
     router
-        .route("/lead", to_slides("live"))
-        .route("/wall", to_slides("live&view=projector"))
+        .route(INSTRUCTOR_PATH, to_slides("live"))
+        .route(PROJECTOR_PATH, to_slides("live&view=projector"))
         .nest_service("/book", book.layer(from_fn(select_class_view)))
         .route("/{code}", get(join_link))
         .fallback(not_found)

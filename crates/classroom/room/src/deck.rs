@@ -1,7 +1,5 @@
 //! Reads the slides, questions and results from the built book, so the room never runs the simulator.
 
-mod detours;
-
 use anyhow::{Context, Result, ensure};
 use serde::{Deserialize, Serialize};
 use slide_manifest::{Debate, Manifest, Phone, Scale, Show};
@@ -16,24 +14,19 @@ pub(crate) const PAGE: &str = "instructor/slides.html";
 /// What the room keeps of the manifest embedded in [`PAGE`].
 pub(crate) struct Deck {
     pub(crate) shows: Vec<Show>,
-    /// The book's slides, and the plain ones that the room generates.
+    /// Keyed by ID.
     pub(crate) slides: BTreeMap<String, Slide>,
-    /// The IDs of the plain slides.
-    detours: Vec<String>,
     /// Keyed by folder.
     pub(crate) designs: BTreeMap<String, Design>,
 }
 
 /// Phones receive the current slide as it is, so it has no field for notes or results.
-#[derive(Default, Serialize)]
+#[derive(Serialize)]
 pub(crate) struct Slide {
     pub(crate) kind: Kind,
     title: String,
     /// Zero for an untimed slide.
     pub(crate) minutes: u32,
-    /// Whether Next skips it.
-    #[serde(skip)]
-    pub(crate) optional: bool,
     pub(crate) design: Option<String>,
     pub(crate) question: Option<String>,
     pub(crate) phase: Option<Phase>,
@@ -49,35 +42,9 @@ pub(crate) struct Slide {
 
 impl From<slide_manifest::Slide> for Slide {
     fn from(slide: slide_manifest::Slide) -> Self {
-        let slide_manifest::Slide {
-            kind,
-            title,
-            minutes,
-            optional,
-            design,
-            question,
-            phase,
-            verdict,
-            number,
-            phone,
-            ..
-        } = slide;
+        let slide_manifest::Slide { kind, title, minutes, design, question, phase, verdict, number, phone, .. } = slide;
         let with_homework = slide.with_homework.map(|version| Box::new(Slide::from(*version)));
-        // The room's API has no kind for the timetable.
-        let kind = if kind == Kind::Agenda { Kind::Talk } else { kind };
-        Slide {
-            kind,
-            title,
-            minutes,
-            optional,
-            design,
-            question,
-            phase,
-            verdict,
-            number,
-            phone,
-            with_homework,
-        }
+        Slide { kind, title, minutes, design, question, phase, verdict, number, phone, with_homework }
     }
 }
 
@@ -119,7 +86,7 @@ pub(crate) struct Question {
     pub(crate) scale: Scale,
     /// The numbers and assumptions that an estimate needs, as HTML.
     pub(crate) notes: Vec<String>,
-    /// `None` if no slide asks it, or the book is from release 0.12.0.
+    /// `None` if no slide asks it.
     pub(crate) short: Option<ShortWording>,
     pub(crate) result: PrintedNumber,
 }
@@ -176,22 +143,17 @@ impl Deck {
             !shows.is_empty() && shows.iter().all(is_complete),
             "some slides are missing"
         );
-        let mut slides: BTreeMap<_, Slide> = slides.into_iter().map(|(id, slide)| (id, slide.into())).collect();
+        let slides: BTreeMap<_, Slide> = slides.into_iter().map(|(id, slide)| (id, slide.into())).collect();
         let mut designs: BTreeMap<_, Design> = designs
             .into_iter()
             .map(|(folder, design)| (folder, design.into()))
             .collect();
-        let mut detours = Vec::new();
         for (folder, design) in &mut designs {
             for question in &mut design.questions {
                 question.short = slides.values().find_map(|slide| slide.wording_of(folder, &question.id));
             }
-            for (id, slide) in detours::generate(folder, design) {
-                detours.push(id.clone());
-                slides.insert(id, slide);
-            }
         }
-        Ok(Deck { shows, slides, detours, designs })
+        Ok(Deck { shows, slides, designs })
     }
 
     pub(crate) fn show(&self, name: &str) -> Option<&Show> {
@@ -216,36 +178,11 @@ impl Deck {
     /// Finds a design's first matching slide in the `preferred` show, or else in the design's own.
     pub(crate) fn find(&self, preferred: &str, design: &str, matches: impl Fn(&Slide) -> bool) -> Option<Position> {
         let own = self.designs.get(design)?.number.as_deref();
-        std::iter::once(preferred).chain(own).find_map(|name| {
-            let slide = self.first_match(&self.show(name)?.slides, design, &matches)?;
-            Some(Position { show: name.into(), slide })
-        })
-    }
-
-    /// Like [`Deck::find`], but falls back to a plain slide.
-    pub(crate) fn target(&self, preferred: &str, design: &str, matches: impl Fn(&Slide) -> bool) -> Option<Target> {
-        if let Some(position) = self.find(preferred, design, &matches) {
-            return Some(Target::InShow(position));
-        }
-        self.first_match(&self.detours, design, matches).map(Target::Detour)
-    }
-
-    /// The first of `ids` that is one of the design's slides and matches.
-    fn first_match(&self, ids: &[String], design: &str, matches: impl Fn(&Slide) -> bool) -> Option<String> {
         let is_match = |slide: &Slide| slide.design.as_deref() == Some(design) && matches(slide);
-        ids.iter().find(|id| is_match(&self.slides[*id])).cloned()
-    }
-
-    /// The folder of the design at a position, or else the show's next, its last or the book's first.
-    /// The practice questions don't count as a design.
-    pub(crate) fn nearest_design(&self, position: &Position) -> &str {
-        let ids = self.show(&position.show).map_or(&[][..], |show| &show.slides);
-        let (earlier, later) = ids.split_at(ids.iter().position(|id| *id == position.slide).unwrap_or(0));
-        let ids = later.iter().chain(earlier.iter().rev());
-        ids.filter_map(|id| self.slides[id].design.as_ref())
-            .chain(self.designs.keys())
-            .find(|folder| self.designs.get(*folder).is_some_and(|design| design.number.is_some()))
-            .map_or("", String::as_str)
+        std::iter::once(preferred).chain(own).find_map(|name| {
+            let slide = self.show(name)?.slides.iter().find(|id| is_match(&self.slides[*id]))?;
+            Some(Position { show: name.into(), slide: slide.clone() })
+        })
     }
 
     pub(crate) fn contains(&self, position: &Position) -> bool {
@@ -258,13 +195,6 @@ impl Deck {
         let show = self.show(name).unwrap_or(&self.shows[0]);
         Position { show: show.name.clone(), slide: show.slides[0].clone() }
     }
-}
-
-/// Where a command leads.
-pub(crate) enum Target {
-    InShow(Position),
-    /// The ID of a plain slide.
-    Detour(String),
 }
 
 /// A slide within a show. Field names are part of the room file's format.

@@ -13,18 +13,18 @@
 //! | [`routes`], [`assets`] | The long-polling API and the static files |
 //! | [`address`], [`server`] | Choosing an interface and accepting connections |
 //! | [`rate_limit`], [`rejections`] | Request quotas, and counters of what was rejected |
-//! | [`compat`] | Commands, views and room files from earlier releases |
+//! | [`migrate`] | Upgrading room files from earlier releases |
 //! | [`load_test`] | `cargo room trial` |
 
 mod address;
 mod answers;
 mod assets;
 mod clock;
-mod compat;
 mod deck;
 mod exports;
 mod folder;
 mod load_test;
+mod migrate;
 mod polls;
 mod rate_limit;
 mod rejections;
@@ -80,9 +80,6 @@ struct ServeOptions {
     /// Folder containing the built book [default: book/ in a `dsr new` folder; a clone builds it at startup]
     #[arg(long, value_name = "FOLDER")]
     book: Option<PathBuf>,
-    /// Ignored; earlier releases used it to delay running the simulator
-    #[arg(long = "lazy", hide = true)]
-    _lazy: bool,
 }
 
 #[derive(Subcommand)]
@@ -147,8 +144,16 @@ async fn open(options: ServeOptions) -> Result<()> {
         plural(store.joined(), "participant"),
         plural(store.commits.len(), "worksheet")
     );
-    println!("  instructor   http://{local}/lead#{}", store.keys.instructor);
-    println!("  projector    http://{local}/wall#{}", store.keys.projector);
+    println!(
+        "  instructor   http://{local}{}#{}",
+        assets::INSTRUCTOR_PATH,
+        store.keys.instructor
+    );
+    println!(
+        "  projector    http://{local}{}#{}",
+        assets::PROJECTOR_PATH,
+        store.keys.projector
+    );
     let url = options.public_url.unwrap_or_else(|| format!("http://{external}/"));
     let per_address = options.per_address.max(store.seats().try_into()?);
     let room = room::Room::new(workspace, catalogue, deck, store, url, per_address)?;

@@ -48,7 +48,7 @@ pub(crate) struct VoteRequest {
     round: Round,
     side: Side,
     /// Increases with each of a participant's votes, so that a delayed one cannot replace a newer one.
-    sequence: Option<u64>,
+    sequence: u64,
 }
 
 impl Ballot {
@@ -94,7 +94,7 @@ impl Room {
                 Ballot { design, by: me, first: None, second: None, sequence: 0 },
             ),
         };
-        if sequence.is_some_and(|sequence| sequence <= ballot.sequence) {
+        if sequence <= ballot.sequence {
             return Ok(());
         }
         let is_open = ballot.design == self.current_design() && self.poll() == Some((poll, Showing::Vote(round)));
@@ -107,7 +107,7 @@ impl Room {
             Round::First => ballot.first = Some(side),
             Round::Second => ballot.second = Some(side),
         }
-        ballot.sequence = sequence.unwrap_or(ballot.sequence);
+        ballot.sequence = sequence;
         Ok(self.store.save_ballot(poll, index, ballot)?)
     }
 

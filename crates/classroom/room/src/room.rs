@@ -114,9 +114,9 @@ impl Room {
         phones_per_address: u16,
     ) -> Result<Room> {
         // The file is new, or its slide is no longer in the book.
-        let Stage { position, detour, .. } = &store.stage;
-        if !deck.contains(position) || detour.as_ref().is_some_and(|id| !deck.slides.contains_key(id)) {
-            let mut stage = Stage { position: deck.start_of(&position.show), detour: None, ..store.stage.clone() };
+        let position = &store.stage.position;
+        if !deck.contains(position) {
+            let mut stage = Stage { position: deck.start_of(&position.show), ..store.stage.clone() };
             stage.run_clock(false, &deck, now());
             store.save_stage(stage)?;
         }
@@ -147,11 +147,6 @@ impl Room {
     /// The current design's folder, which is empty between designs.
     pub(crate) fn current_design(&self) -> &str {
         self.slide().design.as_deref().unwrap_or_default()
-    }
-
-    /// The current design's folder or, between designs, that of the one that commands refer to.
-    pub(crate) fn nearest_design(&self) -> &str {
-        self.store.stage.design(&self.deck)
     }
 
     pub(crate) fn role(&self, key: &str) -> Result<Role, ApiError> {

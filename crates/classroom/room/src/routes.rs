@@ -162,37 +162,16 @@ impl Role {
     }
 }
 
-/// The query of every route that responds with a view.
-#[derive(Clone, Copy, Deserialize)]
-struct ViewFormat {
-    /// Omits the fields that are kept for earlier releases, some of which need a whole board.
-    #[serde(default)]
-    compact: bool,
-}
-
-impl ViewFormat {
-    fn view(self, room: &Room, role: Role) -> Json<Value> {
-        if self.compact {
-            Json(room.compact_view(role))
-        } else {
-            Json(room.view(role))
-        }
-    }
-}
-
-type Format = Query<ViewFormat>;
-
 /// Builds the router for the API and the static files.
 pub(crate) fn app(shared: Arc<AppState>, book: &Path, slides: &str) -> Router {
     assets::router(book, slides)
         .route("/api/join", post(join))
         .route("/api/group", post(group))
         .route("/api/view", get(view))
-        .route("/api/read", post(read))
         .route("/api/commit", post(commit))
         .route("/api/vote", post(vote))
         .route("/api/worksheet", get(worksheet))
-        .route("/api/order", post(command))
+        .route("/api/command", post(command))
         .route("/api/slips", get(slips))
         .route("/api/board", get(board))
         .route("/api/remove", post(remove))
@@ -213,17 +192,10 @@ struct GroupRequest {
     code: String,
 }
 
-async fn group(
-    State(shared): App,
-    role: Role,
-    format: Format,
-    Json(GroupRequest { code }): Json<GroupRequest>,
-) -> ApiResult {
+async fn group(State(shared): App, role: Role, Json(GroupRequest { code }): Json<GroupRequest>) -> ApiResult {
     let me = role.phone()?;
     shared
-        .change(false, move |room| {
-            room.group(me, &code).map(|()| format.view(room, role))
-        })
+        .change(false, move |room| room.group(me, &code).map(|()| Json(room.view(role))))
         .await
 }
 
@@ -232,12 +204,7 @@ struct PollQuery {
     seen: Option<String>,
 }
 
-async fn view(
-    State(shared): App,
-    role: Role,
-    format: Format,
-    Query(PollQuery { seen }): Query<PollQuery>,
-) -> ApiResult {
+async fn view(State(shared): App, role: Role, Query(PollQuery { seen }): Query<PollQuery>) -> ApiResult {
     let is_a_phone = role.phone().is_ok();
     let mut changes = shared.changed[usize::from(is_a_phone)].subscribe();
     let next_version =
@@ -246,42 +213,30 @@ async fn view(
     if !is_a_phone && seen.is_some() {
         tokio::time::sleep(BATCH_WINDOW).await;
     }
-    shared.with(move |room| Ok(format.view(room, role))).await
+    shared.with(move |room| Ok(Json(room.view(role)))).await
 }
 
-/// Returns the parsed intervals without committing them.
-async fn read(State(shared): App, role: Role, Json(submission): Json<Submission>) -> ApiResult {
-    role.phone()?;
-    let room = shared.room.lock().await;
-    let answers = room.read(&submission)?;
-    Ok(Json(
-        answers
-            .iter()
-            .map(|(question, answer)| answer.display(question))
-            .collect(),
-    ))
-}
-
-async fn commit(State(shared): App, role: Role, format: Format, Json(submission): Json<Submission>) -> ApiResult {
+async fn commit(State(shared): App, role: Role, Json(submission): Json<Submission>) -> ApiResult {
     let me = role.phone()?;
     shared
         .change(submission.groups, move |room| {
-            room.commit(me, &submission).map(|()| format.view(room, role))
+            room.commit(me, &submission).map(|()| Json(room.view(role)))
         })
         .await
 }
 
-async fn vote(State(shared): App, role: Role, format: Format, Json(request): Json<VoteRequest>) -> ApiResult {
+async fn vote(State(shared): App, role: Role, Json(request): Json<VoteRequest>) -> ApiResult {
     let me = role.phone()?;
     shared
         .change(false, move |room| {
-            room.vote(me, request).map(|()| format.view(room, role))
+            room.vote(me, request).map(|()| Json(room.view(role)))
         })
         .await
 }
 
+/// A design's individual or group answers.
 #[derive(Deserialize)]
-struct WorksheetQuery {
+struct RoundQuery {
     design: String,
     groups: bool,
 }
@@ -289,7 +244,7 @@ struct WorksheetQuery {
 async fn worksheet(
     State(shared): App,
     role: Role,
-    Query(WorksheetQuery { design, groups }): Query<WorksheetQuery>,
+    Query(RoundQuery { design, groups }): Query<RoundQuery>,
 ) -> ApiResult {
     let me = role.phone()?;
     shared
@@ -297,27 +252,27 @@ async fn worksheet(
         .await
 }
 
-async fn command(State(shared): App, role: Role, format: Format, Json(command): Json<Command>) -> ApiResult {
+async fn command(State(shared): App, role: Role, Json(command): Json<Command>) -> ApiResult {
     role.require_instructor()?;
     shared
-        .change(true, move |room| room.apply(command).map(|()| format.view(room, role)))
+        .change(true, move |room| room.apply(command).map(|()| Json(room.view(role))))
         .await
 }
 
-async fn remove(State(shared): App, role: Role, format: Format, Json(id): Json<EntryId>) -> ApiResult {
+async fn remove(State(shared): App, role: Role, Json(id): Json<EntryId>) -> ApiResult {
     role.require_instructor()?;
     shared
         .change(true, move |room| {
-            room.set_removed(id, true).map(|()| format.view(room, role))
+            room.set_removed(id, true).map(|()| Json(room.view(role)))
         })
         .await
 }
 
-async fn restore(State(shared): App, role: Role, format: Format, Json(id): Json<EntryId>) -> ApiResult {
+async fn restore(State(shared): App, role: Role, Json(id): Json<EntryId>) -> ApiResult {
     role.require_instructor()?;
     shared
         .change(true, move |room| {
-            room.set_removed(id, false).map(|()| format.view(room, role))
+            room.set_removed(id, false).map(|()| Json(room.view(role)))
         })
         .await
 }
@@ -332,20 +287,9 @@ async fn slips(State(shared): App, role: Role) -> ApiResult {
     shared.with(|room| Ok(Json(room.slips()))).await
 }
 
-/// Defaults to the round that is on the projector.
-#[derive(Deserialize)]
-struct BoardQuery {
-    design: Option<String>,
-    groups: Option<bool>,
-}
-
-async fn board(State(shared): App, role: Role, Query(query): Query<BoardQuery>) -> ApiResult {
+async fn board(State(shared): App, role: Role, Query(RoundQuery { design, groups }): Query<RoundQuery>) -> ApiResult {
     role.require_instructor()?;
     shared
-        .with(move |room| {
-            let design = query.design.as_deref().unwrap_or(room.nearest_design());
-            let board = room.board(design, query.groups.unwrap_or(room.store.stage.groups))?;
-            Ok(Json(board.page(room.store.stage.names).into()))
-        })
+        .with(move |room| Ok(Json(room.board(&design, groups)?.page(room.store.stage.names).into())))
         .await
 }

@@ -6,8 +6,7 @@
 mod tests;
 
 use crate::clock::{Clock, MINUTE_MS};
-use crate::compat::Step;
-use crate::deck::{Deck, Kind, Position, Slide, Target};
+use crate::deck::{Deck, Kind, Position, Slide};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -33,9 +32,6 @@ pub(crate) struct Stage {
     /// A revision counter, used in view versions.
     pub(crate) changes: u64,
     pub(crate) position: Position,
-    /// The ID of a plain slide that is showing instead of the one at `position`.
-    #[serde(default)]
-    pub(crate) detour: Option<String>,
     /// Whether participants answer in groups.
     pub(crate) groups: bool,
     /// Whether the projector shows names instead of letters.
@@ -52,18 +48,12 @@ pub(crate) struct Stage {
     pub(crate) shown: BTreeMap<String, BTreeMap<String, Shown>>,
 }
 
-/// An instructor's command, as posted to `/api/order`.
+/// An instructor's command, as posted to `/api/command`.
 #[derive(Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub(crate) enum Command {
     /// Names its target, so that a repeated request cannot skip a slide.
     Slide(Position),
-    /// Goes to a design's first slide.
-    Design(String),
-    /// Goes to an activity in the current design.
-    Go(Step),
-    /// Reveals a question's result, on its slide.
-    Reveal(String),
     /// Hides a question's result and reopens it.
     Hide(String),
     Groups(bool),
@@ -86,22 +76,12 @@ pub(crate) enum Command {
 }
 
 impl Stage {
-    fn slide_id(&self) -> &String {
-        self.detour.as_ref().unwrap_or(&self.position.slide)
-    }
-
     pub(crate) fn slide<'d>(&self, deck: &'d Deck) -> &'d Slide {
-        deck.slide_in(&self.position.show, self.slide_id())
-    }
-
-    /// The design that a command refers to: the slide's, or else the nearest.
-    pub(crate) fn design<'d>(&self, deck: &'d Deck) -> &'d str {
-        let own = self.slide(deck).design.as_deref();
-        own.unwrap_or_else(|| deck.nearest_design(&self.position))
+        deck.slide_in(&self.position.show, &self.position.slide)
     }
 
     pub(crate) fn clock(&self) -> Option<Clock> {
-        self.clocks.get(self.slide_id()).copied()
+        self.clocks.get(&self.position.slide).copied()
     }
 
     pub(crate) fn shown(&self, design: &str, question: &str) -> Shown {
@@ -146,7 +126,7 @@ impl Stage {
     }
 
     fn set_clock(&mut self, clock: Clock) {
-        self.clocks.insert(self.slide_id().clone(), clock);
+        self.clocks.insert(self.position.slide.clone(), clock);
     }
 
     /// Resumes or pauses the current slide's timer, creating it on the first visit.
@@ -160,7 +140,7 @@ impl Stage {
     }
 
     fn go_to(&mut self, position: Position, deck: &Deck, now: i64) {
-        if position == self.position && self.detour.is_none() {
+        if position == self.position {
             return;
         }
         self.run_clock(false, deck, now);
@@ -183,38 +163,26 @@ impl Stage {
         }
         // Some shows have no slide for joining.
         let is_new_show = position.show != self.position.show;
-        (self.position, self.detour) = (position, None);
+        self.position = position;
         self.inviting = is_new_show && !has_begun && self.slide(deck).kind != Kind::Join;
         self.run_clock(has_begun, deck, now);
     }
 
-    fn visit(&mut self, target: Target, deck: &Deck, now: i64) {
-        match target {
-            Target::InShow(position) => self.go_to(position, deck, now),
-            Target::Detour(id) => {
-                self.run_clock(false, deck, now);
-                (self.detour, self.inviting) = (Some(id), false);
-                self.run_clock(true, deck, now);
-            }
-        }
-    }
-
-    /// Reveals or reopens one of the current design's questions.
-    fn set_revealed(&mut self, id: &str, revealed: bool, deck: &Deck, now: i64) -> Result<(), &'static str> {
-        let design = self.design(deck);
+    /// Hides the result of one of the current design's questions, and returns to where the class answers it.
+    fn reopen_question(&mut self, id: &str, deck: &Deck, now: i64) -> Result<(), &'static str> {
+        let design = self.slide(deck).design.as_deref().unwrap_or_default();
         deck.question(design, id)
             .ok_or("That question is not part of this design. Please reload the page.")?;
-        *self.shown_mut(design, id) = Shown { result: revealed, ..Shown::default() };
-        let kind = if revealed { Kind::Result } else { Kind::Predict };
-        self.go_to_question(design, id, kind, deck, now);
+        *self.shown_mut(design, id) = Shown::default();
+        self.go_to_prediction(design, id, deck, now);
         Ok(())
     }
 
-    /// Goes to one of a question's slides, if it has any.
-    fn go_to_question(&mut self, design: &str, id: &str, kind: Kind, deck: &Deck, now: i64) {
-        let is_target = |slide: &Slide| slide.kind == kind && slide.question.as_deref() == Some(id);
-        if let Some(target) = deck.target(&self.position.show, design, is_target) {
-            self.visit(target, deck, now);
+    /// Goes to the slide that asks a question, if there is one.
+    fn go_to_prediction(&mut self, design: &str, id: &str, deck: &Deck, now: i64) {
+        let is_target = |slide: &Slide| slide.kind == Kind::Predict && slide.question.as_deref() == Some(id);
+        if let Some(position) = deck.find(&self.position.show, design, is_target) {
+            self.go_to(position, deck, now);
         }
     }
 
@@ -223,41 +191,30 @@ impl Stage {
         if let Slide { kind: Kind::Intervals, design: Some(design), question: Some(id), .. } = self.slide(deck)
             && !self.shown(design, id).is_closed(groups)
         {
-            self.go_to_question(design, id, Kind::Predict, deck, now);
+            self.go_to_prediction(design, id, deck, now);
         }
         self.groups = groups;
     }
 
     /// Returns the stage after a command that arrives at `now`.
     pub(crate) fn apply(mut self, command: Command, deck: &Deck, now: i64) -> Result<Stage, &'static str> {
-        const NO_SLIDE: &str = "That slide is not in this room's book. Please reload the page.";
         match command {
             Command::Slide(position) if deck.contains(&position) => self.go_to(position, deck, now),
-            Command::Slide(_) => return Err(NO_SLIDE),
-            Command::Design(design) => {
-                let position = deck.find(&self.position.show, &design, |_| true);
-                self.go_to(position.ok_or(NO_SLIDE)?, deck, now);
-            }
-            Command::Go(step) => {
-                let target = step.find(&self.position, deck);
-                self.visit(target.ok_or(NO_SLIDE)?, deck, now);
-            }
-            Command::Reveal(question) => self.set_revealed(&question, true, deck, now)?,
-            Command::Hide(question) => self.set_revealed(&question, false, deck, now)?,
+            Command::Slide(_) => return Err("That slide is not in this room's book. Please reload the page."),
+            Command::Hide(question) => self.reopen_question(&question, deck, now)?,
             Command::Late(late) => self.late = late,
             Command::Groups(groups) => self.set_groups(groups, deck, now),
             Command::Invite(inviting) => self.inviting = inviting,
             Command::Names(names) => self.names = names,
             Command::Runs(runs) => self.run_clock(runs, deck, now),
             Command::Restart => {
-                let id = self.slide_id().clone();
-                self.clocks.remove(&id);
+                self.clocks.remove(&self.position.slide);
                 self.run_clock(true, deck, now);
             }
             Command::Reset => {
                 self.clocks.clear();
                 self.began.clear();
-                (self.position, self.detour) = (deck.start_of(&self.position.show), None);
+                self.position = deck.start_of(&self.position.show);
                 self.run_clock(false, deck, now);
             }
             Command::Reopen => {

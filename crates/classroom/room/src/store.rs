@@ -1,8 +1,8 @@
 //! Keeps the room's state in memory with write-through to SQLite: every change is fsynced before it becomes visible.
 //! Records are stored as JSON, so their serialised field names are part of the file format.
 
-use crate::compat;
 use crate::deck::Deck;
+use crate::migrate;
 use crate::stage::Stage;
 use anyhow::{Context, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, params};
@@ -12,6 +12,8 @@ use std::path::Path;
 
 /// The file format's version, stored as SQLite's `user_version`.
 const SCHEMA: u32 = 2;
+/// The table that holds every record.
+const RECORDS: &str = "things";
 
 pub(crate) const ROOM_CODE_LEN: usize = 6;
 pub(crate) const SEAT_CODE_LEN: usize = 8;
@@ -108,7 +110,7 @@ pub(crate) enum Poll {
 }
 
 impl Poll {
-    /// The `kind` of its ballots in the file. They are kept apart, so that an earlier release can still read its own.
+    /// The `kind` of its ballots in the file.
     fn kind(self) -> &'static str {
         match self {
             Poll::Debate => "ballot",
@@ -153,10 +155,15 @@ pub(crate) struct Store {
     ballots: [Vec<Ballot>; 2],
 }
 
+/// The version of the format that a file is in.
+pub(crate) fn schema(file: &Connection) -> Result<u32> {
+    Ok(file.query_row("PRAGMA user_version", [], |row| row.get(0))?)
+}
+
 /// Upserts one JSON record, keyed by kind and index.
 pub(crate) fn put(file: &Connection, kind: &str, index: usize, record: &impl Serialize) -> Result<()> {
     let row = params![kind, i64::try_from(index)?, serde_json::to_string(record)?];
-    file.execute("INSERT OR REPLACE INTO things VALUES (?1, ?2, ?3)", row)
+    file.execute(&format!("INSERT OR REPLACE INTO {RECORDS} VALUES (?1, ?2, ?3)"), row)
         .context("cannot write to the room file; check whether the disk is full")?;
     Ok(())
 }
@@ -169,7 +176,7 @@ fn set<T>(records: &mut Vec<T>, index: usize, record: T) {
 }
 
 pub(crate) fn load_all<T: DeserializeOwned>(file: &Connection, kind: &str) -> Result<Vec<T>> {
-    let mut query = file.prepare("SELECT json FROM things WHERE kind = ?1 ORDER BY place")?;
+    let mut query = file.prepare(&format!("SELECT json FROM {RECORDS} WHERE kind = ?1 ORDER BY place"))?;
     let rows = query.query_map([kind], |row| row.get::<_, String>(0))?;
     rows.map(|json| Ok(serde_json::from_str(&json?)?)).collect()
 }
@@ -192,10 +199,10 @@ impl Store {
             Some(ErrorCode::NotADatabase) => bail!("it is not a room file; choose another file with --file"),
             _ => started?,
         }
-        let number = |query: &str| file.query_row(query, [], |row| row.get::<_, u32>(0));
-        if number("SELECT count(*) FROM sqlite_schema")? == 0 {
+        let tables: u32 = file.query_row("SELECT count(*) FROM sqlite_schema", [], |row| row.get(0))?;
+        if tables == 0 {
             file.execute_batch(&format!(
-                "CREATE TABLE things (kind TEXT, place INTEGER, json TEXT NOT NULL, PRIMARY KEY (kind, place));
+                "CREATE TABLE {RECORDS} (kind TEXT, place INTEGER, json TEXT NOT NULL, PRIMARY KEY (kind, place));
                  PRAGMA user_version = {SCHEMA}"
             ))?;
             put(
@@ -205,10 +212,8 @@ impl Store {
                 &Keys { instructor: code(26), projector: code(26), room: code(ROOM_CODE_LEN) },
             )?;
         }
-        if number("PRAGMA user_version")? == 1 {
-            compat::migrate(&file, deck).context("it could not be upgraded, and was left unchanged")?;
-        }
-        let schema = number("PRAGMA user_version")?;
+        migrate::upgrade(&file, deck).context("it could not be upgraded, and was left unchanged")?;
+        let schema = schema(&file)?;
         ensure!(
             schema == SCHEMA,
             "it uses schema {schema}, but this version only reads schemas 1 to {SCHEMA}; choose another file with --file"

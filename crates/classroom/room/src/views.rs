@@ -2,6 +2,7 @@
 
 mod phone;
 
+use crate::assets::PROJECTOR_PATH;
 use crate::clock::now;
 use crate::deck::Kind;
 use crate::room::{Role, Room};
@@ -15,7 +16,7 @@ use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 /// Renders a URL as an inline SVG QR code.
-pub(crate) fn qr_code(address: &str) -> String {
+fn qr_code(address: &str) -> String {
     let svg = QrCode::new(address)
         .expect("an address is short")
         .render::<svg::Color>()
@@ -57,14 +58,9 @@ impl Room {
         })
     }
 
-    /// What the room's own pages read.
-    pub(crate) fn compact_view(&self, role: Role) -> Value {
-        self.view_in(self.current_design(), role)
-    }
-
-    /// The view with `design`'s worksheets and counts. If the slide has a design, it must be that one.
-    pub(crate) fn view_in(&self, design: &str, role: Role) -> Value {
-        let stage = &self.store.stage;
+    /// Everything that a page with this role shows.
+    pub(crate) fn view(&self, role: Role) -> Value {
+        let (stage, design) = (&self.store.stage, self.current_design());
         let clock = stage.clock().map(|clock| {
             let left = clock.left(now());
             json!({ "left": left.max(0), "overrun": (-left).max(0), "runs": clock.runs() })
@@ -72,7 +68,6 @@ impl Room {
         let mut view = json!({
             "version": self.version(role),
             "position": stage.position,
-            "detour": stage.detour,
             "slide": self.slide(),
             "design": self.design_view(design),
             "groups": stage.groups,
@@ -83,8 +78,10 @@ impl Room {
         });
         match role {
             Role::Phone(me) => view["phone"] = self.phone(design, me),
-            Role::Projector => view["wall"] = self.class(design, role),
-            Role::Instructor => (view["wall"], view["lead"]) = (self.class(design, role), self.controls(design)),
+            Role::Projector => view["projector"] = self.projector(design, role),
+            Role::Instructor => {
+                (view["projector"], view["instructor"]) = (self.projector(design, role), self.instructor(design))
+            }
         }
         view
     }
@@ -110,12 +107,12 @@ impl Room {
     }
 
     /// How many phones, seats or groups have answered the slide's question, or else its design, and out of how many.
-    pub(crate) fn count(&self, design: &str) -> Value {
+    fn count(&self, design: &str) -> Value {
         let store = &self.store;
-        let (of, what) = match store.seats() {
-            _ if store.stage.groups => (self.group_count(design), "groups"),
-            0 => (store.joined(), "phones"),
-            _ => (store.joined(), "seats"),
+        let of = if store.stage.groups {
+            self.group_count(design)
+        } else {
+            store.joined()
         };
         let answered = if self.slide().question.is_some() {
             self.current_answers()
@@ -125,7 +122,7 @@ impl Room {
             let round = self.round(design, store.stage.groups);
             round.filter(|commit| self.has_counted_answer(commit)).count()
         };
-        json!({ "answered": answered, "of": of, "what": what, "joined": store.joined(), "seats": store.seats() })
+        json!({ "answered": answered, "of": of, "joined": store.joined(), "seats": store.seats() })
     }
 
     fn intervals(&self, role: Role) -> Value {
@@ -147,7 +144,7 @@ impl Room {
     }
 
     /// What the slide shows about the class.
-    fn class(&self, design: &str, role: Role) -> Value {
+    fn projector(&self, design: &str, role: Role) -> Value {
         let (kind, inviting) = (self.slide().kind, self.store.stage.inviting);
         json!({
             "count": self.count(design),
@@ -171,7 +168,8 @@ impl Room {
         self.question_shown().is_closed(self.store.stage.groups)
     }
 
-    fn controls(&self, design: &str) -> Value {
+    /// What only the instructor's controls show.
+    fn instructor(&self, design: &str) -> Value {
         let rounds: BTreeSet<_> = self.worksheets().map(|c| (&c.design, c.group.is_some())).collect();
         let boards = rounds
             .into_iter()
@@ -180,10 +178,9 @@ impl Room {
         json!({
             "names": self.store.stage.names,
             "late": { "answers": late, "counted": self.store.stage.late },
-            "closed": self.is_question_closed(),
             "revealed": self.question_shown().result,
             "reopenable": self.store.stage.closed_count(&self.deck),
-            "wall": self.store.keys.projector,
+            "projector_url": format!("{PROJECTOR_PATH}#{}", self.store.keys.projector),
             "people": self.people_list(),
             "worksheets": self.worksheet_list(design),
             "boards": boards.collect::<Value>(),

@@ -143,7 +143,7 @@ async fn phone(
             let typed = json!({ "low": low.to_string(), "high": (low + 10.0).to_string(), "reason": reason });
             let body = json!({ "design": view["design"]["folder"], "groups": false, "answers": { question: typed } });
             let started = Instant::now();
-            let reply = client.request("commit?compact=true", Some(&body), link).await?;
+            let reply = client.request("commit", Some(&body), link).await?;
             latency = latency.max(started.elapsed());
             first = first.or(reply["phone"]["line"].as_u64().map(|line| (line, Instant::now())));
         }
@@ -165,16 +165,13 @@ async fn phone(
 
 /// Long-polls until `enough` returns true.
 async fn follow(client: &Client, mut enough: impl FnMut(&Value) -> bool) -> Result<()> {
-    let mut path = "view?compact=true".to_owned();
+    let mut path = "view".to_owned();
     loop {
         let view = client.request(&path, None, Link::Healthy).await?;
         if enough(&view) {
             return Ok(());
         }
-        path = format!(
-            "view?compact=true&seen={}",
-            view["version"].as_str().unwrap_or_default()
-        );
+        path = format!("view?seen={}", view["version"].as_str().unwrap_or_default());
     }
 }
 
@@ -215,7 +212,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
     let [instructor, projector] = [0, 1].map(|i| Client { from: LOCALHOST, to, key: server.keys[i].clone() });
     // Half of the answers arrive after the intervals appear, and the projector must show those too.
     instructor
-        .request("order", Some(&json!({ "late": true })), Link::Healthy)
+        .request("command", Some(&json!({ "late": true })), Link::Healthy)
         .await?;
     println!(
         "Simulating {} committing over {:.0} s against {to} …",
@@ -247,7 +244,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
     let projector = tokio::spawn(async move {
         let mut seen = Vec::new();
         let note = |view: &Value| {
-            let answered = view["wall"]["count"]["answered"].as_u64().unwrap_or(0);
+            let answered = view["projector"]["count"]["answered"].as_u64().unwrap_or(0);
             seen.push((answered, Instant::now()));
             answered == u64::from(people)
         };
@@ -259,7 +256,7 @@ async fn run_scenario(Options { people, kills, .. }: Options, span: Duration) ->
         half.wait_for(|done| *done >= people.div_ceil(2)).await?;
         instructor
             .request(
-                "order",
+                "command",
                 Some(&json!({ "slide": { "show": "trial", "slide": "intervals" } })),
                 Link::Healthy,
             )

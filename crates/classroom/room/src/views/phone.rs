@@ -43,7 +43,7 @@ impl Room {
             .filter(move |c| !c.removed && c.owners.contains(&me))
     }
 
-    pub(crate) fn answer_view(&self, design: &str, answer: &Answer) -> Option<Value> {
+    fn answer_view(&self, design: &str, answer: &Answer) -> Option<Value> {
         let question = self.deck.question(design, &answer.id)?;
         Some(json!({
             "id": answer.id,

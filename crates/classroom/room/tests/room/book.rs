@@ -89,7 +89,7 @@ fn add_verdicts(manifest: &mut Value) {
     shows.push(json!({ "name": "week", "slides": ids, "homework": true }));
 }
 
-pub(crate) fn write_manifest(folder: &Path, manifest: &Value) {
+fn write_manifest(folder: &Path, manifest: &Value) {
     std::fs::create_dir_all(folder.join("instructor")).unwrap();
     let page = format!("<head></head><script id=\"deck-manifest\">{manifest}</script>");
     std::fs::write(folder.join("instructor/slides.html"), page).unwrap();

@@ -39,7 +39,7 @@ fn a_removed_worksheet_can_be_replaced_or_restored_but_not_both() {
         let folder = tempfile::tempdir().unwrap();
         let room = Room::open(folder.path(), &[]);
         let phone = room.join(1, "");
-        room.order(json!({ "groups": groups }));
+        room.send(json!({ "groups": groups }));
         room.request_ok(&phone, "group", Some(json!({ "code": "" })));
         let commit =
             |reason| room.commit(&phone, sheet("1", "2", reason, groups))["question"]["answer"]["reason"].take();
@@ -63,8 +63,8 @@ fn going_back_resumes_a_timer_which_restarts_only_on_request() {
     let clock = || room.request_ok(room.key("projector"), "view", None)["clock"].take();
     let is_extended = || clock()["left"].as_i64().unwrap() > SLIDE_MS;
     room.go("predict-both");
-    (0..10).for_each(|_| room.order(json!("more")));
-    room.order(json!({ "runs": false }));
+    (0..10).for_each(|_| room.send(json!("more")));
+    room.send(json!({ "runs": false }));
     let paused = clock();
     room.go("predict-both");
     assert_eq!(clock(), paused);
@@ -72,9 +72,9 @@ fn going_back_resumes_a_timer_which_restarts_only_on_request() {
     assert!(clock()["runs"] == true && !is_extended());
     room.go("predict-both");
     assert!(clock()["runs"] == true && is_extended());
-    room.order(json!("restart"));
+    room.send(json!("restart"));
     assert!(!is_extended());
-    let view = room.request_ok(room.key("instructor"), "order", Some(json!("reset")));
+    let view = room.request_ok(room.key("instructor"), "command", Some(json!("reset")));
     assert_eq!(view["clock"], json!({ "left": SLIDE_MS, "overrun": 0, "runs": false }));
     assert!(view["position"]["slide"] == "10/predict-doubled" && view["began"].is_null());
 }
@@ -88,8 +88,8 @@ fn a_slide_outside_its_show_is_rejected() {
         ("09", "10/predict-both"),
         ("missing", "10/predict-both"),
     ] {
-        let order = json!({ "slide": { "show": show, "slide": slide } });
-        assert_eq!(room.request(room.key("instructor"), "order", Some(order)).0, 422);
+        let command = json!({ "slide": { "show": show, "slide": slide } });
+        assert_eq!(room.request(room.key("instructor"), "command", Some(command)).0, 422);
     }
 }
 

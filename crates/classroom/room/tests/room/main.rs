@@ -1,15 +1,14 @@
 //! Integration tests that run the real server on loopback with a temporary room file.
 
 mod book;
-mod compat;
 mod downloaded;
 mod instructor;
+mod migration;
 #[cfg(target_os = "linux")]
 mod network;
 mod polls;
 mod predictions;
 mod reopening;
-mod storage;
 
 use serde_json::{Value, json};
 use std::io::{BufRead, BufReader, Read, Write};
@@ -31,7 +30,7 @@ fn command(folder: &Path, args: &[&str]) -> Command {
     }
     let mut command = Command::new(env!("CARGO_BIN_EXE_room"));
     command
-        .args(["--lazy", "--port", "0", "--book"])
+        .args(["--port", "0", "--book"])
         .arg(folder)
         .arg("--file")
         .arg(folder.join("room.sqlite"))
@@ -42,7 +41,7 @@ fn command(folder: &Path, args: &[&str]) -> Command {
 impl Room {
     fn open(folder: &Path, args: &[&str]) -> Room {
         let room = Room::resume(folder, args);
-        room.order(json!({ "design": DESIGN }));
+        room.go_to_design(DESIGN);
         room
     }
 
@@ -105,16 +104,23 @@ impl Room {
         output
     }
 
-    fn order(&self, order: Value) {
-        self.request_ok(self.key("instructor"), "order", Some(order));
+    fn send(&self, command: Value) {
+        self.request_ok(self.key("instructor"), "command", Some(command));
     }
 
     fn go(&self, slide: &str) {
-        self.order(json!({ "slide": { "show": "10", "slide": format!("10/{slide}") } }));
+        self.send(json!({ "slide": { "show": "10", "slide": format!("10/{slide}") } }));
+    }
+
+    /// Goes to a design's first slide.
+    fn go_to_design(&self, folder: &str) {
+        let entry = book::entry(folder);
+        let (show, question) = (entry.number(), &entry.manifest.questions[0].id);
+        self.send(json!({ "slide": { "show": show, "slide": format!("{show}/predict-{question}") } }));
     }
 
     fn go_in_agenda(&self, slide: &str) {
-        self.order(json!({ "slide": { "show": "day", "slide": slide } }));
+        self.send(json!({ "slide": { "show": "day", "slide": slide } }));
     }
 
     fn instructor(&self) -> Value {
@@ -131,7 +137,7 @@ impl Room {
     }
 
     fn projector(&self) -> Value {
-        self.request_ok(self.key("projector"), "view?compact=true", None)["wall"].take()
+        self.request_ok(self.key("projector"), "view", None)["projector"].take()
     }
 
     /// Joins with a key derived from `number`, and returns it.
@@ -197,10 +203,7 @@ fn a_first_commit_is_frozen_and_outlives_the_server() {
         ["2.5 to 20 records", "first"]
     );
     let count = &room.projector()["count"];
-    assert_eq!(
-        [&count["answered"], &count["of"], &count["what"]],
-        [&json!(1), &json!(1), &json!("phones")]
-    );
+    assert_eq!([&count["answered"], &count["of"]], [1, 1]);
 }
 
 #[test]
@@ -252,8 +255,8 @@ fn a_phone_sees_only_its_own_data_and_cannot_control_the_room() {
     let room = Room::open(folder.path(), &[]);
     let [one, other] = [1, 2].map(|number| room.join(number, &format!("name {number}")));
     room.commit(&one, sheet("4711", "4712", "a secret", false));
-    room.order(json!({ "names": true }));
-    room.order(json!({ "go": { "step": "intervals", "question": "both" } }));
+    room.send(json!({ "names": true }));
+    room.go("intervals-both");
     let seen = room.request_ok(&other, "view", None).to_string();
     for hidden in [
         "4711",
@@ -272,9 +275,9 @@ fn a_phone_sees_only_its_own_data_and_cannot_control_the_room() {
     );
     for key in ["", room.key("phones"), &other, room.key("projector")] {
         let requests = [
-            ("order", Some(json!("more"))),
+            ("command", Some(json!("more"))),
             ("slips", None),
-            ("board", None),
+            (&format!("board?design={DESIGN}&groups=false"), None),
             ("rejections", None),
             ("remove", Some(json!({ "person": 0 }))),
             ("restore", Some(json!({ "person": 0 }))),
@@ -315,7 +318,7 @@ fn a_seat_commits_once_across_phones() {
     let projector = room.projector();
     assert_eq!(
         projector["count"],
-        json!({ "answered": 1, "of": 1, "what": "seats", "joined": 1, "seats": 3 })
+        json!({ "answered": 1, "of": 1, "joined": 1, "seats": 3 })
     );
     assert!(projector["code"].is_null());
 }
@@ -325,7 +328,7 @@ fn a_group_commits_once_and_nobody_commits_for_two_groups() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let [first, second, outsider] = [1, 2, 3].map(|number| room.join(number, ""));
-    room.order(json!({ "groups": true }));
+    room.send(json!({ "groups": true }));
     let group = |key: &str, code: &Value| room.request(key, "group", Some(json!({ "code": code })));
     let code = group(&first, &json!("")).1["phone"]["group"]["code"].take();
     assert_eq!(
@@ -347,7 +350,7 @@ fn a_group_commits_once_and_nobody_commits_for_two_groups() {
     assert_eq!(room.request_ok(&outsider, "view", None)["phone"]["committed"], false);
 
     // Changing groups for another design neither loses nor grants earlier worksheets.
-    room.order(json!({ "design": "09-lease-service" }));
+    room.go_to_design("09-lease-service");
     let sheets = |key: &str, code: &Value| group(key, code).1["phone"]["home"].as_array().unwrap().len();
     assert_eq!(sheets(&outsider, &code), 0);
     let other = room.request_ok(&second, "view", None)["phone"]["group"]["code"].take();
@@ -381,8 +384,12 @@ fn user_text_is_escaped_in_exports() {
             "{read:?}"
         );
     }
-    room.order(json!({ "names": true }));
-    let html = room.request_ok(room.key("instructor"), "board", None);
+    room.send(json!({ "names": true }));
+    let html = room.request_ok(
+        room.key("instructor"),
+        &format!("board?design={DESIGN}&groups=false"),
+        None,
+    );
     let html = html.as_str().unwrap();
     assert!(html.contains("&lt;img src=x") && html.contains("مريم 李雷") && html.contains("⟨U+202E⟩"));
     assert!(!html.contains("<img") && !html.contains("<script") && !html.contains('\u{202e}'));
@@ -418,16 +425,29 @@ fn full_width_digits_and_a_percentage_from_zero_are_accepted() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let (design, phone) = ("09-lease-service", room.join(1, ""));
-    room.order(json!({ "design": design }));
+    room.go_to_design(design);
     let mut sheet = json!({ "design": design, "groups": false });
     for id in ["four", "orders", "crash", "away", "looked", "numbered"] {
         sheet["answers"][id] = json!({ "low": if id == "looked" { "0" } else { "１" }, "high": "５" });
     }
     let view = room.commit(&phone, sheet).to_string();
     assert!(view.contains("0 to 5%") && view.contains("1 to 5 min"), "{view}");
-    room.order(json!({ "go": { "step": "intervals", "question": "looked" } }));
+    room.send(json!({ "slide": { "show": "09", "slide": "09/intervals-looked" } }));
     assert_eq!(
         room.projector()["intervals"],
         json!([{ "label": "A", "low": 0.0, "high": 5.0 }])
     );
+}
+
+#[test]
+fn deleting_the_file_leaves_no_data_behind() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    room.commit(&room.join(1, "a name"), sheet("1", "2", "", false));
+    drop(room);
+    std::fs::remove_dir_all(folder.path().join("instructor")).unwrap();
+    std::fs::remove_file(folder.path().join("room.sqlite")).unwrap();
+    for file in folder.path().read_dir().unwrap().map(Result::unwrap) {
+        assert_eq!(std::fs::read(file.path()).unwrap().len(), 0, "{file:?}");
+    }
 }

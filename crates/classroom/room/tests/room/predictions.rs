@@ -34,7 +34,7 @@ fn lateness_is_per_answer_and_letters_are_stable() {
     room.go("result-hangs");
     assert_eq!(labels(&room), ["B"]);
     assert_eq!(room.phone(&slow)["score"], json!({ "hits": 0, "answers": 1 }));
-    room.order(json!({ "late": true }));
+    room.send(json!({ "late": true }));
     assert_eq!(room.phone(&slow)["score"], json!({ "hits": 1, "answers": 2 }));
 }
 
@@ -53,7 +53,7 @@ fn a_result_is_withheld_until_its_slide_and_marked_as_printed() {
     );
     assert!(!room.phone(&phone).to_string().contains("The result is"));
     assert_eq!(room.phone(&phone)["score"]["answers"], 0);
-    room.order(json!({ "reveal": "both" }));
+    room.go("result-both");
     assert_eq!(room.projector()["intervals"][0]["hit"], true);
     assert_eq!(room.phone(&phone)["question"]["answer"]["result"]["hit"], true);
 }
@@ -71,18 +71,16 @@ fn a_phone_receives_no_notes_and_no_early_result() {
         ("result-both", true),
     ] {
         room.go(slide);
-        for path in ["view", "view?compact=true"] {
-            let view = room.request_ok(&phone, path, None);
-            let fields: Vec<_> = view["slide"].as_object().unwrap().keys().collect();
-            let allowed = [
-                "design", "kind", "minutes", "number", "phase", "phone", "question", "title",
-            ];
-            assert_eq!(fields, allowed, "{slide}");
-            assert_eq!(view["slide"]["phone"]["html"], "<p>For phones</p>");
-            let text = view.to_string();
-            assert!(!text.contains(crate::book::NOT_FOR_PHONES), "{slide}: {text}");
-            assert_eq!(text.contains("18.6"), shows_result, "{slide}: {text}");
-        }
+        let view = room.request_ok(&phone, "view", None);
+        let fields: Vec<_> = view["slide"].as_object().unwrap().keys().collect();
+        let allowed = [
+            "design", "kind", "minutes", "number", "phase", "phone", "question", "title",
+        ];
+        assert_eq!(fields, allowed, "{slide}");
+        assert_eq!(view["slide"]["phone"]["html"], "<p>For phones</p>");
+        let text = view.to_string();
+        assert!(!text.contains(crate::book::NOT_FOR_PHONES), "{slide}: {text}");
+        assert_eq!(text.contains("18.6"), shows_result, "{slide}: {text}");
     }
 }
 
@@ -95,7 +93,7 @@ fn a_question_stays_open_after_a_preview_and_can_be_reopened() {
     let phone = room.join(1, "");
     let is_closed = || room.phone(&phone)["question"]["closed"].as_bool().unwrap();
     assert!(is_closed());
-    room.order(json!({ "hide": "both" }));
+    room.send(json!({ "hide": "both" }));
     assert!(!is_closed());
     room.go("predict-hangs");
     assert!(!is_closed());
@@ -108,7 +106,7 @@ fn groups_can_answer_after_the_individual_intervals_and_take_turns() {
     let [first, second] = [1, 2].map(|number| room.join(number, ""));
     room.go("intervals-both");
     room.go("predict-both");
-    room.order(json!({ "groups": true }));
+    room.send(json!({ "groups": true }));
     let group = room.request_ok(&first, "group", Some(json!({ "code": "" })))["phone"]["group"].take();
     room.commit(&first, answer("both", "1", "2", true));
     room.request_ok(&second, "group", Some(group));
@@ -138,7 +136,11 @@ fn partial_worksheets_download_and_appear_on_the_board() {
         .map(|answer| answer.first.map(|first| first.low))
         .collect();
     assert_eq!(lows, [Some(3.0), None, Some(1.0), None, None, None]);
-    let board = room.request_ok(room.key("instructor"), "board", None);
+    let board = room.request_ok(
+        room.key("instructor"),
+        &format!("board?design={DESIGN}&groups=false"),
+        None,
+    );
     assert_eq!(
         board.as_str().unwrap().matches("<section class=\"question\">").count(),
         2
@@ -151,7 +153,7 @@ fn switching_to_groups_on_the_intervals_slide_leaves_their_question_open() {
     let room = Room::open(folder.path(), &[]);
     let phone = room.join(1, "");
     room.go("intervals-both");
-    room.order(json!({ "groups": true }));
+    room.send(json!({ "groups": true }));
     let view = room.request_ok(&phone, "view", None);
     assert_eq!(view["position"]["slide"], "10/predict-both");
     assert_eq!(view["phone"]["question"]["closed"], false);
@@ -165,10 +167,9 @@ fn a_skipped_optional_question_stays_open_and_unscored() {
     room.commit(&phone, sheet("10", "20", "", false));
     room.go_in_agenda("10/result-both");
     room.go_in_agenda("10/ending");
-    assert_eq!(room.instructor()["at"]["question"], "both");
     room.go_in_agenda("closing");
     assert_eq!(room.projector()["score"], json!({ "hits": 1, "answers": 1 }));
-    assert_eq!(room.instructor()["lead"]["reopenable"], 1);
+    assert_eq!(room.instructor()["instructor"]["reopenable"], 1);
     room.go_in_agenda("10/predict-anybody");
     assert_eq!(room.phone(&phone)["question"]["closed"], false);
 }

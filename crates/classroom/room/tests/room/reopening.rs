@@ -16,7 +16,7 @@ fn reopening_before_the_result_counts_that_questions_late_answers() {
     room.go("intervals-both");
     room.commit(&slow, sheet("10", "20", "", false));
     assert_eq!(answered(&room), 1);
-    room.order(json!({ "hide": "both" }));
+    room.send(json!({ "hide": "both" }));
     room.commit(&last, answer("both", "10", "20", false));
     drop(room);
 
@@ -24,6 +24,19 @@ fn reopening_before_the_result_counts_that_questions_late_answers() {
     assert_eq!(answered(&room), 3);
     room.go("intervals-hangs");
     assert_eq!(answered(&room), 0);
+}
+
+#[test]
+fn only_a_question_of_the_current_design_can_be_reopened() {
+    let folder = tempfile::tempdir().unwrap();
+    let room = Room::open(folder.path(), &[]);
+    let status = |id| {
+        room.request(room.key("instructor"), "command", Some(json!({ "hide": id })))
+            .0
+    };
+    assert_eq!(["both", "crash"].map(status), [200, 422]);
+    room.go_in_agenda("closing");
+    assert_eq!(status("both"), 422);
 }
 
 #[test]
@@ -35,12 +48,12 @@ fn reopening_after_the_result_leaves_answers_late() {
     room.commit(&slow, answer("both", "10", "20", false));
     room.go("result-both");
     room.commit(&informed, answer("both", "18", "19", false));
-    room.order(json!({ "hide": "both" }));
+    room.send(json!({ "hide": "both" }));
     assert_eq!(answered(&room), 0);
 
     // The stage no longer records that the result was shown.
     room.go("intervals-both");
-    room.order(json!({ "hide": "both" }));
+    room.send(json!({ "hide": "both" }));
     for phone in [slow, informed] {
         assert_eq!(room.phone(&phone)["question"]["answer"]["late"], true);
     }
@@ -54,11 +67,14 @@ fn the_instructor_is_told_whether_a_closed_questions_result_was_shown() {
     for (furthest, revealed) in [("intervals-both", false), ("result-both", true)] {
         room.go(furthest);
         room.go("predict-both");
-        let lead = room.instructor()["lead"].take();
-        assert_eq!([&lead["closed"], &lead["revealed"]], [true, revealed]);
+        let view = room.instructor();
+        assert_eq!(
+            [&view["projector"]["closed"], &view["instructor"]["revealed"]],
+            [true, revealed]
+        );
     }
     room.go("predict-hangs");
-    assert_eq!(room.instructor()["lead"]["revealed"], false);
+    assert_eq!(room.instructor()["instructor"]["revealed"], false);
 }
 
 #[test]
@@ -68,15 +84,15 @@ fn a_rehearsals_result_does_not_keep_the_real_class_late() {
     let [tester, quick, slow] = [1, 2, 3].map(|number| room.join(number, ""));
     room.go("result-both");
     room.commit(&tester, answer("both", "18", "19", false));
-    room.order(json!("reset"));
-    room.order(json!("reopen"));
+    room.send(json!("reset"));
+    room.send(json!("reopen"));
 
     room.go("predict-both");
     room.commit(&quick, answer("both", "10", "20", false));
     room.go("intervals-both");
     room.commit(&slow, answer("both", "10", "20", false));
     assert_eq!(answered(&room), 1);
-    room.order(json!({ "hide": "both" }));
+    room.send(json!({ "hide": "both" }));
     assert_eq!(answered(&room), 2);
     assert_eq!(room.phone(&tester)["question"]["answer"]["late"], true);
 }
@@ -86,18 +102,18 @@ fn reset_leaves_questions_closed_and_reopen_affects_only_this_show() {
     let folder = tempfile::tempdir().unwrap();
     let room = Room::open(folder.path(), &[]);
     let phone = room.join(1, "");
-    let other_show = |slide| room.order(json!({ "slide": { "show": "09", "slide": slide } }));
+    let other_show = |slide| room.send(json!({ "slide": { "show": "09", "slide": slide } }));
     other_show("09/result-crash");
     room.commit(&phone, answer("doubled", "10", "20", false));
     room.go("result-doubled");
     room.go("intervals-both");
-    room.order(json!("reset"));
+    room.send(json!("reset"));
     assert_eq!(room.projector()["closed"], true);
-    assert_eq!(room.instructor()["lead"]["reopenable"], 2);
+    assert_eq!(room.instructor()["instructor"]["reopenable"], 2);
 
-    room.order(json!("reopen"));
+    room.send(json!("reopen"));
     assert_eq!(room.projector()["closed"], false);
-    assert_eq!(room.instructor()["lead"]["reopenable"], 0);
+    assert_eq!(room.instructor()["instructor"]["reopenable"], 0);
     let kept = room.phone(&phone)["question"]["answer"].take();
     assert!(kept["interval"] == "10 to 20 records" && kept["result"].is_null());
     other_show("09/predict-crash");

@@ -1,4 +1,4 @@
-//! The room file: compatibility with older releases, and what it leaves on disk.
+//! Room files that earlier releases wrote.
 
 use super::*;
 
@@ -82,7 +82,11 @@ fn a_file_from_release_0_11_0_keeps_its_answers_lateness_and_votes() {
             let sheet = room.download(&on_time, design, false);
             assert_eq!(sheet, room.download(&late, design, false));
             let board = room
-                .request_ok(room.key("instructor"), &format!("board?design={design}"), None)
+                .request_ok(
+                    room.key("instructor"),
+                    &format!("board?design={design}&groups=false"),
+                    None,
+                )
                 .to_string();
             for (place, id) in ids.into_iter().enumerate() {
                 let answer = sheet.answer(id).unwrap();
@@ -106,13 +110,13 @@ fn a_file_from_release_0_12_0_resumes_and_its_question_can_be_reopened() {
     let view = room.instructor();
     assert_eq!(view["position"], json!({ "show": "10", "slide": "10/intervals-both" }));
     assert!(view["clock"]["runs"] == false && view["began"].is_number());
-    assert_eq!(view["lead"]["late"]["answers"], 1);
-    assert_eq!(view["wall"]["intervals"][0]["reason"], "written by 0.12.0");
+    assert_eq!(view["instructor"]["late"]["answers"], 1);
+    assert_eq!(view["projector"]["intervals"][0]["reason"], "written by 0.12.0");
     assert_eq!(
         room.phone(&format!("{:032}", 1))["score"],
         json!({ "hits": 1, "answers": 1 })
     );
-    room.order(json!({ "hide": "both" }));
+    room.send(json!({ "hide": "both" }));
     assert_eq!(room.projector()["count"]["answered"], 2);
 }
 
@@ -124,37 +128,31 @@ fn a_late_answer_from_release_0_12_0_stays_late_once_its_result_is_shown() {
     let room = Room::resume(folder.path(), &[]);
     for slide in ["result-both", "intervals-both"] {
         room.go(slide);
-        room.order(json!({ "hide": "both" }));
+        room.send(json!({ "hide": "both" }));
         assert_eq!(room.projector()["count"]["answered"], 1);
     }
 }
 
 #[test]
-fn a_book_from_release_0_12_0_can_be_presented() {
-    let released = include_str!("../../../../site/slide-manifest/src/released-0.12.0.json");
-    let mut manifest: Value = serde_json::from_str(released).unwrap();
-    // The excerpt has only these slides.
-    manifest["shows"][0]["slides"] = json!(["04/lab-short-queue", "04/debate-vote"]);
+fn a_file_from_before_debates_accepts_votes() {
     let folder = tempfile::tempdir().unwrap();
-    book::write_manifest(folder.path(), &manifest);
+    let file = include_bytes!("../fixtures/room-0.3.0.sqlite");
+    std::fs::write(folder.path().join("room.sqlite"), file).unwrap();
     let room = Room::resume(folder.path(), &[]);
-    let phone = room.join(1, "");
-    room.order(json!({ "go": { "step": "debate", "phase": "vote" } }));
-    assert_eq!(room.instructor()["debate"]["open"], "first");
-    room.order(json!({ "go": { "step": "intervals", "question": "wait_after" } }));
-    let question = room.phone(&phone)["question"].take();
-    assert!(question["short"].is_null() && question["notes"][0].is_string());
+    room.go_to_phase("vote");
+    assert_eq!(room.vote(&format!("{:032}", 1), "first", "b"), 200);
+    assert_eq!(room.tally()["voted"], 1);
 }
 
+/// Releases up to 0.16.0 could store a generated slide that replaced the current one.
 #[test]
-fn deleting_the_file_leaves_no_data_behind() {
+fn a_file_that_stopped_on_a_generated_slide_resumes_on_the_slide_behind_it() {
     let folder = tempfile::tempdir().unwrap();
-    let room = Room::open(folder.path(), &[]);
-    room.commit(&room.join(1, "a name"), sheet("1", "2", "", false));
-    drop(room);
-    std::fs::remove_dir_all(folder.path().join("instructor")).unwrap();
-    std::fs::remove_file(folder.path().join("room.sqlite")).unwrap();
-    for file in folder.path().read_dir().unwrap().map(Result::unwrap) {
-        assert_eq!(std::fs::read(file.path()).unwrap().len(), 0, "{file:?}");
-    }
+    let path = folder.path().join("room.sqlite");
+    std::fs::write(&path, include_bytes!("../fixtures/room-0.12.0.sqlite")).unwrap();
+    let add_detour = "UPDATE things SET json = json_set(json, '$.detour', '10:lab') WHERE kind = 'stage'";
+    assert_eq!(rusqlite::Connection::open(path).unwrap().execute(add_detour, []), Ok(1));
+    let room = Room::resume(folder.path(), &[]);
+    assert_eq!(room.instructor()["position"]["slide"], "10/intervals-both");
+    assert_eq!(room.projector()["intervals"].as_array().unwrap().len(), 1);
 }
