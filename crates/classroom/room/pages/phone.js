@@ -103,7 +103,7 @@ function clockText() {
 /** Shows a new view, or redraws the latest one. @param {View} [next] */
 function show(next) {
   if (next && !isStale(next, latest)) {
-    if (next.position.slide !== latest?.position.slide || next.detour !== latest.detour) scrollTo(0, 0);
+    if (next.position.slide !== latest?.position.slide) scrollTo(0, 0);
     [latest, receivedAt] = [next, Date.now()];
   }
   if (!latest) return;
