@@ -42,7 +42,7 @@ pub(crate) fn find(system: &System, changes: &[&Change], activity: &Activity) ->
             (Control::Pool, call.pool.is_some()),
             (Control::Hedge, call.hedge_after.is_finite()),
             (Control::Retry, call.attempts > 1.0),
-            (Control::RetryBudget, call.budget.is_finite()),
+            (Control::RetryBudget, call.retry_budget.is_finite()),
         ] {
             if is_on && is_idle(control, site, &path) {
                 idle.push(found(control, &place, ""));
@@ -53,7 +53,7 @@ pub(crate) fn find(system: &System, changes: &[&Change], activity: &Activity) ->
         let limits_misses = matches!(component.kind, Kind::Cache { miss_limit, .. } if miss_limit.is_finite());
         for (control, is_on) in [
             (Control::RateLimit, component.rate_limit.is_some()),
-            (Control::QueueLimit, component.waiting.is_finite()),
+            (Control::QueueLimit, component.queue_limit.is_finite()),
             (Control::QueueTimeout, component.queue_timeout.is_finite()),
             (Control::MissLimit, limits_misses),
         ] {

@@ -46,7 +46,7 @@ pub fn of(system: &System, in_use: &[f64]) -> Availability {
         (
             component.name.clone(),
             gain(&|system| {
-                system.components[p].up = 1.0;
+                system.components[p].availability = 1.0;
                 remove_errors(system, p);
             }),
         )
@@ -55,7 +55,7 @@ pub fn of(system: &System, in_use: &[f64]) -> Availability {
         .shared
         .iter()
         .enumerate()
-        .map(|(s, shared)| (shared.name.clone(), gain(&|system| system.shared[s].up = 1.0)));
+        .map(|(s, shared)| (shared.name.clone(), gain(&|system| system.shared[s].availability = 1.0)));
     let mut causes: Vec<_> = components.chain(shared).collect();
     rank(&mut causes);
     let is_blocking = |p: &usize| {
@@ -115,17 +115,17 @@ fn rank(causes: &mut [(String, f64)]) {
 pub(crate) fn without_outages(system: &System, in_use: &[f64], target: FaultTarget) -> f64 {
     let mut perfect = system.clone();
     match target {
-        FaultTarget::Replicas { component, .. } => perfect.components[component].up = 1.0,
-        FaultTarget::Shared(s) => perfect.shared[s].up = 1.0,
+        FaultTarget::Replicas { component, .. } => perfect.components[component].availability = 1.0,
+        FaultTarget::Shared(s) => perfect.shared[s].availability = 1.0,
         FaultTarget::Load { .. } => {}
     }
     total(&perfect, in_use)
 }
 
 fn remove_errors(system: &mut System, p: usize) {
-    system.components[p].errors = 0.0;
+    system.components[p].error_rate = 0.0;
     for route in &mut system.routes {
-        route.handlers[p].errors = 0.0;
+        route.handlers[p].error_rate = 0.0;
     }
 }
 
@@ -137,7 +137,7 @@ pub(crate) fn of_outage(seconds: f64) -> f64 {
 /// The unavailability of one instance of a shared dependency, including the time its replicas then need to restart.
 pub(crate) fn shared_downtime(system: &System, shared: &Shared) -> f64 {
     let startup = shared.components.iter().map(|p| system.components[*p].startup_time);
-    ((1.0 - shared.up) * (1.0 + startup.fold(0.0, f64::max) / OUTAGE)).min(1.0)
+    ((1.0 - shared.availability) * (1.0 + startup.fold(0.0, f64::max) / OUTAGE)).min(1.0)
 }
 
 /// Computes the availability without attributing the downtime to causes.
@@ -227,7 +227,7 @@ impl<'a> Model<'a> {
     /// The probability that a call fails on a dead replica that it would have avoided, had the failure been detected.
     fn undetected(&self, system: &System, call: &Call, (lost, count): (usize, usize)) -> f64 {
         let component = &system.components[call.to];
-        let dead = 1.0 - component.up * (1.0 - lost as f64 / count as f64);
+        let dead = 1.0 - component.availability * (1.0 - lost as f64 / count as f64);
         if matches!(component.kind, Kind::Cache { .. }) {
             return self.hanging(system, call.to, component.shards > 1.0 && lost < count)
                 * call_failure(call, component, dead);
@@ -244,7 +244,7 @@ impl<'a> Model<'a> {
         let repeats = retries + f64::from(call.hedge_after < call.timeout);
         let dead_replicas = (dead * component.replicas_per_shard).max(1.0);
         let also_dead = libm::pow((dead_replicas - 1.0) / (component.replicas_per_shard - 1.0), repeats);
-        let over_budget = 1.0 - call.budget * component.replicas_per_shard / dead_replicas;
+        let over_budget = 1.0 - call.retry_budget * component.replicas_per_shard / dead_replicas;
         self.hanging(system, call.to, true) * call_failure(call, component, dead * also_dead.max(over_budget))
     }
 
@@ -278,16 +278,16 @@ impl<'a> Model<'a> {
             either(either(own, undetected), closed * forwarded(c) * downstream)
         };
         let outages = propagate(view, &outage);
-        if (0..system.components.len()).all(|p| view.errors(p) == 0.0) {
+        if (0..system.components.len()).all(|p| view.error_rate(p) == 0.0) {
             return 1.0 - outages.users;
         }
         let with_errors = |c: usize, downstream: f64| {
             let (call, out) = (&system.calls[c], behind(system, c, &outages.downstream));
             let component = &system.components[call.to];
             let errors_behind = forwarded(c) * (downstream - out).max(0.0) / (1.0 - forwarded(c) * out).max(1e-12);
-            let attempt = either(view.errors(call.to), errors_behind).min(1.0);
+            let attempt = either(view.error_rate(call.to), errors_behind).min(1.0);
             let again = repeat_errors[call.to].max(attempt);
-            let over_budget = attempt - call.budget.min(call.attempts) * (1.0 - again);
+            let over_budget = attempt - call.retry_budget.min(call.attempts) * (1.0 - again);
             let request = (attempt * libm::pow(again, call.attempts - 1.0)).max(over_budget);
             either(
                 outage(c, out),
@@ -345,7 +345,7 @@ fn failover_time(component: &Component) -> f64 {
 /// The probability that a call finds its callee down while `lost` of `count` zones (or other instances) are down.
 fn down(component: &Component, call: &Call, in_use: f64, loss @ (lost, count): (usize, usize)) -> f64 {
     if matches!(component.kind, Kind::Cache { .. }) {
-        return 1.0 - component.up * (1.0 - lost as f64 / count as f64);
+        return 1.0 - component.availability * (1.0 - lost as f64 / count as f64);
     }
     // The surviving replicas must handle the peak load.
     let for_the_load = (in_use / component.concurrency / component.shards)
@@ -411,7 +411,7 @@ fn too_few(component: &Component, call: &Call, replicas: f64, needed: f64, (lost
         if needed > left {
             0.0
         } else {
-            chance * quorum_probability(left, needed, component.up)
+            chance * quorum_probability(left, needed, component.availability)
         }
     };
     let shard = chances.iter().enumerate().map(enough).sum::<f64>().min(1.0);

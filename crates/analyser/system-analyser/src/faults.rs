@@ -448,7 +448,7 @@ pub(crate) const MITIGATIONS: [Mitigation; 4] = [
         design: "04",
         apply: |system| {
             let repeated = system.calls.iter_mut().filter(|call| call.repeats());
-            repeated.for_each(|call| call.budget = call.budget.min(0.1));
+            repeated.for_each(|call| call.retry_budget = call.retry_budget.min(0.1));
         },
     },
     Mitigation {
@@ -459,7 +459,7 @@ pub(crate) const MITIGATIONS: [Mitigation; 4] = [
                 .components
                 .iter_mut()
                 .filter(|component| !matches!(component.kind, Kind::ThirdParty | Kind::Queue(_)));
-            own.for_each(|component| component.waiting = component.waiting.min(component.concurrency));
+            own.for_each(|component| component.queue_limit = component.queue_limit.min(component.concurrency));
         },
     },
     Mitigation {

@@ -107,7 +107,9 @@ impl Overload {
 /// Whether some backlog grows without limit, even without a fault.
 pub(crate) fn is_unstable(system: &System) -> bool {
     let overloads = Overload::all(system);
-    let mut unlimited = system.queues().filter(|q| system.components[*q].waiting.is_infinite());
+    let mut unlimited = system
+        .queues()
+        .filter(|q| system.components[*q].queue_limit.is_infinite());
     overloads.iter().any(|overload| !overload.is_shed) || unlimited.any(|q| is_overwhelmed(system, &overloads, q))
 }
 
@@ -128,7 +130,7 @@ pub(crate) fn is_overwhelmed(system: &System, overloads: &[Overload], q: usize) 
     };
     queue.queue_order == QueueOrder::Fifo
         && overloads.iter().any(exceeds)
-        && queue.waiting > 2.0 * slo.within * Flow::of(system).arrivals(q)
+        && queue.queue_limit > 2.0 * slo.within * Flow::of(system).arrivals(q)
 }
 
 /// Whether component `p`, or a component upstream of it, rejects or drops the requests that `p` cannot keep up with.
@@ -143,7 +145,7 @@ pub(crate) fn sheds_load(system: &System, p: usize) -> bool {
         || at_or_upstream_of(system, p, |other, component| {
             let limits_misses =
                 other != p && matches!(component.kind, Kind::Cache { miss_limit, .. } if miss_limit.is_finite());
-            component.waiting.is_finite()
+            component.queue_limit.is_finite()
                 || component.drop_expired
                 || component.queue_timeout.is_finite()
                 || limits_misses

@@ -116,7 +116,10 @@ fn read_system(top: &Entry<'_>) -> Result<System, DescriptionError> {
         .collect::<Result<_, _>>()?;
     let mut system = System {
         name: top.get("name").map_or(Ok("Your system".into()), |name| name.text())?,
-        up: top.get("availability").map(|up| up.number(&TARGET)).transpose()?,
+        availability_target: top
+            .get("availability")
+            .map(|target| target.number(&TARGET))
+            .transpose()?,
         currency: top.file.currency.take(),
         assumed: top.file.assumed.take(),
         slo: mix.slo,
@@ -196,7 +199,7 @@ fn shared(table: &Entry<'_>, names: &[&str], components: &[Component]) -> Result
     table.check_keys(&SHARED_KEYS)?;
     let own = (0..components.len()).filter(|p| components[*p].kind != Kind::ThirdParty);
     Ok(Shared {
-        struck: 0,
+        failed_instance: 0,
         name: table.name.into(),
         components: match table.get("components") {
             Some(list) => list
@@ -211,6 +214,6 @@ fn shared(table: &Entry<'_>, names: &[&str], components: &[Component]) -> Result
             &NumberField { range: 1.0..=100.0, between: "between 1 and 100", ..WIDE },
             1.0,
         )? as usize,
-        up: table.or_assume("availability", &SHARE, "99.9%")?,
+        availability: table.or_assume("availability", &SHARE, "99.9%")?,
     })
 }

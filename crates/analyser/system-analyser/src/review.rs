@@ -93,7 +93,7 @@ pub(crate) struct ReviewedFault {
     /// What happens, in one clause.
     pub(crate) description: String,
     pub(crate) fault: Fault,
-    /// The components that it strikes.
+    /// The components that it affects.
     pub(crate) affected: Vec<usize>,
     pub(crate) during: Outage,
     /// `None` if the system has no healthy state to recover to.

@@ -5,7 +5,7 @@ mod sample;
 mod settling;
 
 use crate::cause::Cause;
-use crate::description::{Balance, Component, Kind, Slo, System};
+use crate::description::{Component, Kind, LoadBalancing, Slo, System};
 use crate::estimate::{BATCHES, CRITICAL_FOR_FEW, Estimate, all_reached};
 use crate::latencies::Latencies;
 use crate::overload::{Limit, Overload, Utilisation, is_overwhelmed, sheds_load};
@@ -179,7 +179,10 @@ impl SteadyState {
         let lasting_impact = |overload: &Overload| {
             let mut lost = overload.impact(system);
             // A full queue rejects the excess, so the items that it accepts can all be on time.
-            for q in system.queues().filter(|q| system.components[*q].waiting.is_finite()) {
+            for q in system
+                .queues()
+                .filter(|q| system.components[*q].queue_limit.is_finite())
+            {
                 lost.downstream[q] = 0.0;
             }
             lost
@@ -226,7 +229,7 @@ impl SteadyState {
         // Batches are only independent if every queue has much longer than its relaxation time to settle. Otherwise,
         // widen the interval to cover the heavy-traffic (exponential) tail, with a safety factor of 2 on the wait.
         for (p, (component, hold_time)) in system.components.iter().zip(&self.hold_time).enumerate() {
-            let is_pooled = component.balance == Balance::LeastConnections || system.is_consumer(p);
+            let is_pooled = component.load_balancing == LoadBalancing::LeastConnections || system.is_consumer(p);
             let capacity =
                 component.concurrency * if is_pooled { component.replicas_per_shard } else { 1.0 } / hold_time;
             let gap = 1.0 - self.utilisation[p].sqrt();

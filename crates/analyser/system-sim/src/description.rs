@@ -17,8 +17,7 @@ pub struct System {
     pub name: String,
     /// With routes, their mean target share and their longest latency target.
     pub slo: Slo,
-    /// The availability target.
-    pub up: Option<f64>,
+    pub availability_target: Option<f64>,
     pub load: Load,
     pub components: Vec<Component>,
     /// The users' call comes first.
@@ -113,7 +112,7 @@ pub enum Kind {
 
 /// A load-balancing policy.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Balance {
+pub enum LoadBalancing {
     Random,
     RoundRobin,
     LeastConnections,
@@ -129,8 +128,8 @@ pub struct Component {
     pub replicas_per_shard: f64,
     /// Workers per replica. A request holds its worker until the component responds.
     pub concurrency: f64,
-    /// The queue limit per replica, or the item limit of a queue component.
-    pub waiting: f64,
+    /// Per replica, or the item limit of a queue component.
+    pub queue_limit: f64,
     pub drop_expired: bool,
     /// A request that has waited this long for a worker is rejected.
     pub queue_timeout: f64,
@@ -140,11 +139,11 @@ pub struct Component {
     /// The time until a new or restarted replica serves requests.
     pub startup_time: f64,
     pub standby: Option<Standby>,
-    pub balance: Balance,
+    pub load_balancing: LoadBalancing,
     pub service_time: ServiceTime,
-    pub errors: f64,
+    pub error_rate: f64,
     /// The availability of one replica.
-    pub up: f64,
+    pub availability: f64,
     /// The failure detection time.
     pub detection_time: f64,
     /// Per replica per month, or per request for a third party.
@@ -201,7 +200,7 @@ pub struct Call {
     /// The fraction of the caller's requests that make this call.
     pub share: f64,
     /// The mean number of calls.
-    pub times: f64,
+    pub count: f64,
     /// How many of those calls are in flight at a time.
     pub parallelism: f64,
     /// Whether the caller continues without waiting for the outcome.
@@ -209,14 +208,14 @@ pub struct Call {
     /// The fan-out; `None` means every shard.
     pub fan_out: Option<f64>,
     /// The fraction of the fan-out that must succeed.
-    pub needs: f64,
+    pub wait_for: f64,
     pub quorum: Quorum,
     /// Whether the caller continues if the call fails.
     pub optional: bool,
     pub timeout: f64,
     pub attempts: f64,
     pub backoff: f64,
-    pub budget: f64,
+    pub retry_budget: f64,
     pub hedge_after: f64,
     pub pool: Option<ConnectionPool>,
     pub breaker: Option<CircuitBreaker>,
@@ -231,7 +230,7 @@ impl Call {
     /// The number of parallel requests, and how many must succeed.
     pub fn width(&self, to: &Component) -> (f64, f64) {
         let sent = self.fan_out.unwrap_or(to.shards);
-        (sent, (sent * self.needs - 1e-9).ceil().max(1.0))
+        (sent, (sent * self.wait_for - 1e-9).ceil().max(1.0))
     }
 }
 
@@ -241,9 +240,9 @@ pub struct Shared {
     pub name: String,
     pub components: Vec<usize>,
     pub count: usize,
-    pub up: f64,
+    pub availability: f64,
     /// The instance that a simulated fault takes down. Replicas are placed in order, so the first is the fullest.
-    pub struck: usize,
+    pub failed_instance: usize,
 }
 
 /// How a replica misbehaves, or how the load changes.
@@ -254,12 +253,10 @@ pub enum FaultKind {
     /// Returns errors after this many seconds, without using a worker.
     Failing(f64),
     /// Crashes without responding, and restarts with its state lost.
-    #[serde(rename = "Silent")]
     Down,
     /// Pauses, then processes everything that arrived meanwhile.
     Frozen,
     /// A cache restarts cold.
-    #[serde(rename = "Empty")]
     Cold,
     /// The load jumps to this multiple of its peak.
     Spike(f64),
@@ -291,12 +288,7 @@ impl FaultKind {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub enum FaultTarget {
     /// `count` replicas of one component.
-    #[serde(rename = "Machines")]
-    Replicas {
-        #[serde(rename = "part")]
-        component: usize,
-        count: f64,
-    },
+    Replicas { component: usize, count: f64 },
     /// The replicas in one instance of a shared dependency.
     Shared(usize),
     /// The arrival rate of one route, or of all requests.
@@ -309,7 +301,6 @@ pub struct Fault {
     pub name: String,
     pub target: FaultTarget,
     pub kind: FaultKind,
-    #[serde(rename = "lasts")]
     pub duration: f64,
     /// The SLO for requests that arrive during the fault.
     pub slo: Option<Slo>,

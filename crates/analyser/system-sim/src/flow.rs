@@ -38,7 +38,7 @@ pub fn forwarded_share(component: &Component) -> f64 {
 /// Requests that a call sends per request to its caller, excluding retries.
 fn sent(system: &System, call: &Call) -> f64 {
     let to = &system.components[call.to];
-    call.share * call.times * call.width(to).0 * call.quorum.called(to.replicas_per_shard)
+    call.share * call.count * call.width(to).0 * call.quorum.called(to.replicas_per_shard)
 }
 
 /// Requests to each component per user request at peak load, including any that its rate limit rejects.
@@ -236,7 +236,8 @@ impl<'a> Flow<'a> {
         let (system, is_estimate) = (self.system, timing.is_estimate);
         let waits = |call: &Call| {
             let to = &system.components[call.to];
-            let waits_for_all = call.needs == 1.0 && call.quorum != Quorum::Majority && call.hedge_after.is_infinite();
+            let waits_for_all =
+                call.wait_for == 1.0 && call.quorum != Quorum::Majority && call.hedge_after.is_infinite();
             let may_skip = call.breaker.is_some()
                 || call.pool.is_some_and(|pool| pool.timeout.is_finite())
                 || to.queue_timeout.is_finite();
@@ -244,9 +245,9 @@ impl<'a> Flow<'a> {
             let share = call.share * self.admitted[call.to];
             if is_estimate || (is_certain && call.timeout.is_infinite()) {
                 share * rounds(call, is_estimate) * responses[call.to].min(call.timeout)
-            } else if is_certain && to.waiting.is_infinite() {
+            } else if is_certain && to.queue_limit.is_infinite() {
                 // A timeout can cut short the callee's own calls and the rest of a sequence, so neither counts.
-                share * call.times.min(1.0) * capped_mean(&timing.own[call.to].1, call.timeout)
+                share * call.count.min(1.0) * capped_mean(&timing.own[call.to].1, call.timeout)
             } else {
                 0.0
             }
@@ -343,13 +344,13 @@ pub struct PoolLoad {
 /// How many response times a call's sequence takes. The bound assumes that no parallel slot is ever idle.
 pub(crate) fn rounds(call: &Call, is_estimate: bool) -> f64 {
     if call.parallelism <= 1.0 {
-        return call.times;
+        return call.count;
     }
     if !is_estimate {
-        return (call.times / call.parallelism).max(1.0);
+        return (call.count / call.parallelism).max(1.0);
     }
     let of = |count: f64| (count / call.parallelism).ceil().max(1.0);
-    of(call.times.floor()) * (1.0 - call.times.fract()) + of(call.times.ceil()) * call.times.fract()
+    of(call.count.floor()) * (1.0 - call.count.fract()) + of(call.count.ceil()) * call.count.fract()
 }
 
 /// A lower bound on the mean time for which a request holds a worker, excluding queueing and retries.

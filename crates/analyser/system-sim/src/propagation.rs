@@ -128,7 +128,7 @@ fn hung_wait(system: &System, flow: &Flow<'_>, call: &Call) -> f64 {
 /// The system in which the callee never responds to this caller, on any route.
 fn with_hung_callee(system: &System, flow: &Flow<'_>, call: &Call) -> System {
     let mut hung = system.clone();
-    let handler = Handler { service_time: ServiceTime::Mean(MAX_DURATION), errors: 0.0, steps: Vec::new() };
+    let handler = Handler { service_time: ServiceTime::Mean(MAX_DURATION), error_rate: 0.0, steps: Vec::new() };
     hung.components.push(Component {
         service_time: handler.service_time.clone(),
         steps: Vec::new(),
@@ -153,7 +153,7 @@ pub fn breaker_opens_after(system: &System, flow: &Flow<'_>, c: usize) -> Option
     let (breaker, from) = call.breaker.zip(call.from)?;
     let (caller, callee) = (&system.components[from], &system.components[call.to]);
     let per_worker =
-        call.width(callee).0 * call.quorum.called(callee.replicas_per_shard) * call.parallelism.min(call.times);
+        call.width(callee).0 * call.quorum.called(callee.replicas_per_shard) * call.parallelism.min(call.count);
     let in_flight = match caller.kind {
         Kind::Service | Kind::Store if !call.is_async => caller.concurrency * per_worker,
         Kind::Service | Kind::Store | Kind::Cache { .. } | Kind::Queue(_) | Kind::ThirdParty => f64::INFINITY,
@@ -183,5 +183,5 @@ pub fn call_failure(call: &Call, to: &Component, request: f64) -> f64 {
         quorum => too_few((to.replicas_per_shard, quorum.needed(to.replicas_per_shard)), request),
     };
     let round = too_few(call.width(to), shard);
-    1.0 - libm::pow(1.0 - round, call.times.floor()) * (1.0 - call.times.fract() * round)
+    1.0 - libm::pow(1.0 - round, call.count.floor()) * (1.0 - call.count.fract() * round)
 }

@@ -55,9 +55,10 @@ impl<'a> RouteView<'a> {
         })
     }
 
-    pub fn errors(&self, p: usize) -> f64 {
-        self.route
-            .map_or(self.system.components[p].errors, |route| route.handlers[p].errors)
+    pub fn error_rate(&self, p: usize) -> f64 {
+        self.route.map_or(self.system.components[p].error_rate, |route| {
+            route.handlers[p].error_rate
+        })
     }
 
     /// The calls that component `p` makes.

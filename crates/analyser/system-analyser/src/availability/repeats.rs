@@ -57,7 +57,7 @@ pub(super) fn error_rates(view: &RouteView<'_>) -> Vec<f64> {
 }
 
 fn of_component(view: &RouteView<'_>, p: usize, of_callee: &dyn Fn(usize) -> Failure) -> Failure {
-    let (component, own) = (&view.system.components[p], Failure::independent(view.errors(p)));
+    let (component, own) = (&view.system.components[p], Failure::independent(view.error_rate(p)));
     if matches!(component.kind, Kind::Queue(_)) {
         return own;
     }

@@ -29,7 +29,6 @@ pub struct Effects {
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct AgeingQueue {
-    #[serde(rename = "part")]
     pub(crate) component: usize,
     /// The seconds that the last item of the peak backlog will have waited, if the queue is FIFO and draining.
     pub longest_wait: Option<f64>,
@@ -38,7 +37,6 @@ pub struct AgeingQueue {
 /// What an autoscaler did.
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct ScaleOut {
-    #[serde(rename = "part")]
     pub(crate) component: usize,
     /// The largest number of replicas in service.
     pub(crate) replicas: f64,
@@ -48,7 +46,6 @@ pub struct ScaleOut {
 
 #[derive(Clone, Copy, Debug, Serialize, Deserialize)]
 pub struct Backlog {
-    #[serde(rename = "part")]
     pub(crate) component: usize,
     /// Requests or items, in the real system.
     pub peak: f64,

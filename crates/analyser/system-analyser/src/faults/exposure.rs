@@ -80,10 +80,12 @@ fn overlapping_counts(system: &System, p: usize) -> Vec<f64> {
     }
     let component = &system.components[p];
     let shard = component.replicas_per_shard as u32;
-    let at_least = |count: u32| component.shards * quorum_probability(shard, count, 1.0 - component.up);
+    let at_least = |count: u32| component.shards * quorum_probability(shard, count, 1.0 - component.availability);
     let counts = Vec::from_iter(2..shard);
     let most_down = |often: f64| counts[..counts.partition_point(|count| at_least(*count) >= often)].last();
-    let fractions = OVERLAPS.into_iter().chain(system.up.map(|target| 1.0 - target));
+    let fractions = OVERLAPS
+        .into_iter()
+        .chain(system.availability_target.map(|target| 1.0 - target));
     fractions.filter_map(most_down).map(|count| f64::from(*count)).collect()
 }
 
@@ -121,7 +123,7 @@ fn chance(original: &System, system: &System, target: FaultTarget) -> f64 {
                 .filter(|other| *other < original.components[p].replicas());
             let larger = partial.chain([all]).filter(|other| *other > count);
             let next = larger.fold(group + 1.0, f64::min);
-            (all / group * between(count, next, group, 1.0 - component.up)).min(1.0)
+            (all / group * between(count, next, group, 1.0 - component.availability)).min(1.0)
         }
         FaultTarget::Shared(s) => {
             let shared = &system.shared[s];

@@ -91,7 +91,7 @@ impl Loss {
             return 1.0;
         };
         let mut in_last = system.clone();
-        in_last.shared[s].struck = shared.count - 1;
+        in_last.shared[s].failed_instance = shared.count - 1;
         let emptiest = Loss::measure(&in_last, self.exposure, effort);
         let relative = emptiest.map_or(1.0, |loss| loss.failing / self.failing);
         (fuller as f64 + (shared.count - fuller) as f64 * relative) / shared.count as f64

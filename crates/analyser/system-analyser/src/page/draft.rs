@@ -117,7 +117,7 @@ impl Draft {
     }
 
     /// A component's distinct callees on any route.
-    pub(super) fn asked(&self, component: &str) -> Vec<String> {
+    pub(super) fn callees(&self, component: &str) -> Vec<String> {
         let on_routes = self
             .names(&["route"])
             .into_iter()

@@ -68,7 +68,7 @@ pub(super) fn of(draft: &Draft) -> Form {
             name,
             &component_keys(draft.kind(name)),
         ));
-        for to in draft.asked(name) {
+        for to in draft.callees(name) {
             if components.contains(&to.as_str()) {
                 groups.push(call(name, &to));
             } else if !missing.contains(&to) {

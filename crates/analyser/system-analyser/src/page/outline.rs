@@ -56,7 +56,7 @@ impl Outline {
         let mut arrows: Vec<Arrow> = entries.into_iter().map(entry).collect();
         for from in components.into_iter().filter(|name| *name != USERS) {
             let steps = draft.steps(from);
-            for to in draft.asked(from) {
+            for to in draft.callees(from) {
                 let step = steps.iter().position(|step| step.names.contains(&to));
                 let setting = |key| draft.field(&["call", from, &to, key]);
                 let is_dashed = step.is_none()

@@ -61,14 +61,21 @@ pub(super) fn visit(system: &mut System, visitor: Visitor<'_>) {
     }
     for shared in &mut system.shared {
         let mut table = Table { key: format!("shared.{}", shared.name), visitor };
-        table.field("availability", &mut shared.up, Most, More, Availability, FRACTION);
+        table.field(
+            "availability",
+            &mut shared.availability,
+            Most,
+            More,
+            Availability,
+            FRACTION,
+        );
     }
 }
 
 /// A route that has the component's own value follows it. Any other value is a parameter of that route.
 fn visit_component(system: &mut System, p: usize, visitor: Visitor<'_>) {
     let component = &mut system.components[p];
-    let (latency, error_rate) = (component.service_time.clone(), component.errors);
+    let (latency, error_rate) = (component.service_time.clone(), component.error_rate);
     let is_leaf = component.steps.is_empty() && system.routes.iter().all(|route| route.handlers[p].steps.is_empty());
     component_fields(
         &mut Table { key: format!("component.{}", component.name), visitor },
@@ -83,10 +90,10 @@ fn visit_component(system: &mut System, p: usize, visitor: Visitor<'_>) {
         } else {
             latency_fields(&mut table, &mut handler.service_time);
         }
-        if handler.errors == error_rate {
-            handler.errors = component.errors;
+        if handler.error_rate == error_rate {
+            handler.error_rate = component.error_rate;
         } else {
-            table.simulated("error_rate", &mut handler.errors, Share, Less, FRACTION);
+            table.simulated("error_rate", &mut handler.error_rate, Share, Less, FRACTION);
         }
     }
 }
@@ -150,10 +157,17 @@ fn component_fields(table: &mut Table<'_>, component: &mut Component, is_leaf: b
         if is_leaf { More } else { Either },
         POSITIVE,
     );
-    table.simulated("queue_limit", &mut component.waiting, Count, Either, POSITIVE);
+    table.simulated("queue_limit", &mut component.queue_limit, Count, Either, POSITIVE);
     table.simulated("detection_time", &mut component.detection_time, Seconds, Less, DURATION);
-    table.simulated("error_rate", &mut component.errors, Share, Less, FRACTION);
-    table.field("availability", &mut component.up, Most, More, Availability, FRACTION);
+    table.simulated("error_rate", &mut component.error_rate, Share, Less, FRACTION);
+    table.field(
+        "availability",
+        &mut component.availability,
+        Most,
+        More,
+        Availability,
+        FRACTION,
+    );
     if let Some(price) = &mut component.price {
         table.field("price", price, Money, Either, Bill, 0.0..=1e12);
     }
@@ -206,7 +220,7 @@ fn latency_fields(table: &mut Table<'_>, latency: &mut ServiceTime) {
 fn call_fields(table: &mut Table<'_>, call: &mut Call) {
     table.simulated("timeout", &mut call.timeout, Seconds, Either, DURATION);
     table.simulated("hedge_after", &mut call.hedge_after, Seconds, Either, DURATION);
-    table.simulated("retry_budget", &mut call.budget, Share, Either, FRACTION);
+    table.simulated("retry_budget", &mut call.retry_budget, Share, Either, FRACTION);
     if call.attempts > 1.0 {
         table.simulated("attempts", &mut call.attempts, Count, Either, 1.0..=20.0);
         table.simulated("backoff", &mut call.backoff, Seconds, Either, DURATION);
@@ -214,8 +228,8 @@ fn call_fields(table: &mut Table<'_>, call: &mut Call) {
     if call.share < 1.0 {
         table.simulated("share", &mut call.share, Share, Less, FRACTION);
     }
-    if call.times > 1.0 {
-        table.simulated("count", &mut call.times, Ratio, Less, POSITIVE);
+    if call.count > 1.0 {
+        table.simulated("count", &mut call.count, Ratio, Less, POSITIVE);
     }
     if call.parallelism > 1.0 {
         table.simulated("parallelism", &mut call.parallelism, Count, Either, POSITIVE);

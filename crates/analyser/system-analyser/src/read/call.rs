@@ -140,7 +140,7 @@ fn check_combinations(
 ) -> Result<(), DescriptionError> {
     for (call, table) in calls.iter().zip(settings) {
         // A route may supply the count for a call whose parallelism is set for all routes.
-        let repeats = |other: &Call| (other.from, other.to) == (call.from, call.to) && other.times > 1.0;
+        let repeats = |other: &Call| (other.from, other.to) == (call.from, call.to) && other.count > 1.0;
         if call.parallelism > 1.0 && !calls.iter().any(repeats) {
             table.forbid(
                 "parallelism",
@@ -178,7 +178,7 @@ fn read(table: &Entry<'_>, (from, to): Edge, components: &[Component], slo: &Slo
         },
         _ => Some(table.or("fan_out", &WIDE, 1.0)?),
     };
-    let needs = wait_for(table, fan_out.unwrap_or(components[to].shards))?;
+    let wait_for = wait_for(table, fan_out.unwrap_or(components[to].shards))?;
     let default_timeout = match from {
         None => format::span((10.0 * slo.within).min(MAX_DURATION)),
         Some(_) => "none (waits forever)".into(),
@@ -193,11 +193,11 @@ fn read(table: &Entry<'_>, (from, to): Edge, components: &[Component], slo: &Slo
         to,
         route: None,
         share: table.or("share", &SHARE, 1.0)?,
-        times: table.or("count", &TIMES, 1.0)?,
+        count: table.or("count", &TIMES, 1.0)?,
         parallelism: table.or("parallelism", &WIDE, 1.0)?,
         is_async: table.flag("async")?,
         fan_out,
-        needs,
+        wait_for,
         quorum: table.choice(
             "quorum",
             &[
@@ -214,7 +214,7 @@ fn read(table: &Entry<'_>, (from, to): Edge, components: &[Component], slo: &Slo
         } else {
             table.or("backoff", &PAUSE, 0.1)?
         },
-        budget: if repeats {
+        retry_budget: if repeats {
             table.or_assume("retry_budget", &SHARE, "no limit")?
         } else {
             table.or("retry_budget", &SHARE, NEVER)?

@@ -4,7 +4,7 @@ use super::call::CallGraph;
 use super::table::{Entry, NumberField};
 use super::vocabulary::{KINDS, Scope, component_keys};
 use super::{CAPACITY, DescriptionError, FEW, MANY, NEVER, PAUSE, SHARE, TIME, controls, price, service_time, slo};
-use crate::description::{Balance, Component, Kind, Load, QueueOrder, Slo, Step, USERS};
+use crate::description::{Component, Kind, Load, LoadBalancing, QueueOrder, Slo, Step, USERS};
 use crate::format;
 use quantity::Billing;
 
@@ -36,15 +36,15 @@ pub(super) fn read<'a>(
             table.error("the name “users” is reserved for the callers of the first component; choose another name")
         );
     }
-    let called = table.choice("kind", &KINDS.map(|(kind, _)| (kind, kind)))?;
-    let table = &table.in_scope(Scope::of_component(called));
-    table.check_keys(&component_keys(called))?;
+    let kind_name = table.choice("kind", &KINDS.map(|(kind, _)| (kind, kind)))?;
+    let table = &table.in_scope(Scope::of_component(kind_name));
+    table.check_keys(&component_keys(kind_name))?;
     let mut only = |word, ask| {
         let call = graph.add_named(me, &table.required(word, ask, "\"orders\"")?)?;
         Ok(vec![Step { calls: vec![call], any: false }])
     };
     let standby = controls::standby(table)?;
-    let (kind, shards, replicas_per_shard, steps) = match called {
+    let (kind, shards, replicas_per_shard, steps) = match kind_name {
         "service" => {
             let replicas = table.required("replicas", "How many replicas does it have?", "6")?;
             (Kind::Service, 1.0, replicas.number(&MANY)?, steps(table, me, graph)?)
@@ -90,10 +90,10 @@ pub(super) fn read<'a>(
     if replicas_per_shard > 1.0 && matches!(kind, Kind::Service | Kind::Store) {
         table.assume("load_balancing", "random");
     }
-    let balances = [
-        ("random", Balance::Random),
-        ("round robin", Balance::RoundRobin),
-        ("least connections", Balance::LeastConnections),
+    let policies = [
+        ("random", LoadBalancing::Random),
+        ("round robin", LoadBalancing::RoundRobin),
+        ("least connections", LoadBalancing::LeastConnections),
     ];
     let has_default_latency = matches!(kind, Kind::Cache { .. } | Kind::Queue(_));
     // A component needs no latency of its own if every route that reaches it gives one, which is checked later.
@@ -112,15 +112,15 @@ pub(super) fn read<'a>(
         replicas_per_shard,
         service_time: service_time::read(with_latency.as_ref().unwrap_or(table), has_default_latency)?,
         concurrency: table.or_assume("concurrency", &MANY, if is_ours { "32" } else { "no limit" })?,
-        waiting: if is_ours {
+        queue_limit: if is_ours {
             table.or_assume("queue_limit", &CAPACITY, "no limit")?
         } else {
             table.or("queue_limit", &CAPACITY, NEVER)?
         },
         drop_expired: table.flag("drop_expired")?,
-        balance: table.choice("load_balancing", &balances)?,
-        errors: table.or("error_rate", &SHARE, 0.0)?,
-        up: table.or_assume("availability", &SHARE, "99.9%")?,
+        load_balancing: table.choice("load_balancing", &policies)?,
+        error_rate: table.or("error_rate", &SHARE, 0.0)?,
+        availability: table.or_assume("availability", &SHARE, "99.9%")?,
         detection_time: if is_ours {
             table.or_assume("detection_time", &PAUSE, "10 s")?
         } else {
@@ -160,7 +160,7 @@ pub(super) fn steps(
     caller: usize,
     graph: &mut CallGraph<'_>,
 ) -> Result<Vec<Step>, DescriptionError> {
-    let (mut steps, mut asked) = (Vec::new(), 0);
+    let (mut steps, mut callees) = (Vec::new(), 0);
     for item in table.get("calls").iter().flat_map(Entry::items) {
         let any = item.is_table();
         let group = if any {
@@ -174,8 +174,8 @@ pub(super) fn steps(
         } else {
             item.items()
         };
-        asked += group.len();
-        if group.is_empty() || asked > MAX_CALLEES {
+        callees += group.len();
+        if group.is_empty() || callees > MAX_CALLEES {
             return Err(item.error(format!("a list must name 1 to {MAX_CALLEES} components")));
         }
         steps.push(Step {

@@ -133,7 +133,7 @@ fn handler(
             Some(_) => service_time::read(table, false)?,
             None => component.service_time.clone(),
         },
-        errors: table.or("error_rate", &SHARE, component.errors)?,
+        error_rate: table.or("error_rate", &SHARE, component.error_rate)?,
         steps: match table.get("calls") {
             Some(_) => component::steps(table, p, graph)?,
             None => component.steps.clone(),

@@ -124,7 +124,7 @@ fn have_same_routes(first: &System, second: &System) -> bool {
 /// `second` with the load and the SLOs of `first`. Routes and faults are matched by name.
 fn with_terms_of(first: &System, second: &System) -> System {
     let load = Load { per_s: first.load.per_s, peak_to_mean: first.load.peak_to_mean, ..second.load };
-    let mut adapted = System { load, slo: first.slo, up: first.up, ..second.clone() };
+    let mut adapted = System { load, slo: first.slo, availability_target: first.availability_target, ..second.clone() };
     let is_same_mix = have_same_routes(first, second);
     for route in &mut adapted.routes {
         match first.routes.iter().find(|ours| ours.name == route.name) {

@@ -83,11 +83,15 @@ impl Report<'_> {
             (outcomes[0], away_from(false).await),
             (outcomes[1], away_from(true).await),
         ];
-        let told = |(outcome, found): &(&str, Vec<Crossover>)| {
+        let describe = |(outcome, found): &(&str, Vec<Crossover>)| {
             sentence(["The result is too close to call", outcome], found, self.system)
         };
-        let all: Vec<String> = both.iter().filter(|(_, found)| !found.is_empty()).map(told).collect();
-        if all.is_empty() { vec![told(&both[0])] } else { all }
+        let all: Vec<String> = both
+            .iter()
+            .filter(|(_, found)| !found.is_empty())
+            .map(describe)
+            .collect();
+        if all.is_empty() { vec![describe(&both[0])] } else { all }
     }
 
     /// Crossovers for the fault SLO with the worst result relative to its error budget.
@@ -181,7 +185,11 @@ impl Report<'_> {
     }
 
     async fn availability_crossovers(&self, executor: &Executor) -> Vec<String> {
-        let Some(target) = self.system.up.filter(|_| !self.is_unavailable_at_peak()) else {
+        let Some(target) = self
+            .system
+            .availability_target
+            .filter(|_| !self.is_unavailable_at_peak())
+        else {
             return Vec::new();
         };
         let (is_met, in_use) = (self.availability.up >= target, self.steady.in_use(self.system));

@@ -106,7 +106,7 @@ impl Report<'_> {
     pub(super) fn outage_defaults(&self, name: &str) -> String {
         let mut keys = vec![format!("component.{name}.replicas")];
         // With a target, the line on availability names these.
-        if self.system.up.is_none() {
+        if self.system.availability_target.is_none() {
             keys.extend(availability_keys(name));
         }
         self.assumption(&keys)

@@ -259,7 +259,7 @@ impl Report<'_> {
             || outcome.baseline.share() > self.steady.on_time.share - MAX_BASELINE_GAP
     }
 
-    /// What a fault strikes, and the form of "to be" that goes with it.
+    /// What a fault affects, and the form of "to be" that goes with it.
     pub(super) fn subject(&self, target: FaultTarget) -> (String, &'static str) {
         match target {
             FaultTarget::Load { route: None } => ("the load".into(), "is"),

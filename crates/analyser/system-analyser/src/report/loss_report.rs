@@ -15,7 +15,7 @@ impl Report<'_> {
     pub(super) fn availability_figure(&self) -> String {
         let shown = |up| {
             self.system
-                .up
+                .availability_target
                 .map_or_else(|| share(up), |target| share_beside(up, target))
         };
         range(self.availability_range().map(shown))

@@ -69,13 +69,13 @@ impl Report<'_> {
         let to = &self.system.components[call.to];
         let (sent, needed) = call.width(to);
         let repeats = match call.parallelism {
-            1.0 => format!("{} times in sequence", exact(call.times)),
-            all if all >= call.times => format!("{} times in parallel", exact(call.times)),
-            some => format!("{} times, {} at a time", exact(call.times), integer(some)),
+            1.0 => format!("{} times in sequence", exact(call.count)),
+            all if all >= call.count => format!("{} times in parallel", exact(call.count)),
+            some => format!("{} times, {} at a time", exact(call.count), integer(some)),
         };
         let notes = [
             (call.share < 1.0).then(|| format!("for {} of requests", exact_share(call.share))),
-            (call.times > 1.0).then_some(repeats),
+            (call.count > 1.0).then_some(repeats),
             (sent > 1.0).then(|| format!("fan-out of {}", integer(sent))),
             (needed < sent).then(|| format!("waits for {}", integer(needed))),
             (call.quorum != Quorum::One).then(|| {

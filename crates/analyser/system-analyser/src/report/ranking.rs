@@ -89,7 +89,7 @@ impl<'a> Ranking<'a> {
 
 /// Whether a version of a report's system meets its latency SLOs and its availability target.
 fn meets_targets(report: &Report<'_>, system: &System, steady: &SteadyState) -> Option<bool> {
-    let is_available = match system.up {
+    let is_available = match system.availability_target {
         None => Some(true),
         Some(target) if steady.success_rate().high < target => Some(false),
         Some(target) => report.reaches_availability(system, &steady.in_use(system), target),

@@ -185,7 +185,7 @@ impl Report<'_> {
     pub(super) fn largest_outage(&self) -> Option<(&str, f64)> {
         let (name, downtime) = self.availability.causes.first()?;
         // A component's figure includes its own errors.
-        let has_errors = (self.system.components.iter()).any(|one| one.name == *name && one.errors > 0.0);
+        let has_errors = (self.system.components.iter()).any(|one| one.name == *name && one.error_rate > 0.0);
         let errors = self.availability.errors;
         (*downtime - if has_errors { errors } else { 0.0 } >= errors).then_some((name, *downtime))
     }

@@ -109,7 +109,7 @@ impl Report<'_> {
         let up = self.availability.up;
         let by_formula = up + self.corrections().map(|loss| loss.downtime).sum::<f64>();
         self.system
-            .up
+            .availability_target
             .is_some_and(|target| by_formula >= target && self.steady.success_rate().high < target.min(up))
     }
 
@@ -168,7 +168,11 @@ impl Report<'_> {
         }
         let monthly = |down: f64| span(down * MONTH);
         let is_large = |cost: f64| cost > 0.05 * (1.0 - up);
-        let is_decisive = |cost: f64| self.system.up.is_some_and(|target| (up - target).abs() < cost);
+        let is_decisive = |cost: f64| {
+            self.system
+                .availability_target
+                .is_some_and(|target| (up - target).abs() < cost)
+        };
         let mut all = vec![format!(
             "Availability is {shown}, or {} of downtime a month.",
             self.downtime_figure()

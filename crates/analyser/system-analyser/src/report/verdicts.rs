@@ -201,7 +201,11 @@ impl Report<'_> {
     }
 
     pub(super) fn availability_verdict(&self) -> Option<Verdict> {
-        let (target, up, success) = (self.system.up?, self.availability.up, self.steady.success_rate());
+        let (target, up, success) = (
+            self.system.availability_target?,
+            self.availability.up,
+            self.steady.success_rate(),
+        );
         let (measured, interval) = if self.is_unavailable_at_peak() || self.is_collapsed() {
             (success.share, Some((success.low, success.high)))
         } else {

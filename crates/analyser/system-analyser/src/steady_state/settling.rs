@@ -137,7 +137,7 @@ impl Unsettled {
         let routes = Flow::of(system).routes;
         let behind: Vec<_> = routes.iter().map(|view| view.downstream_of(q)).collect();
         let mut at_risk = waiting_for(system, &|p| match p == q {
-            true => system.components[q].waiting.is_finite(),
+            true => system.components[q].queue_limit.is_finite(),
             false => is_flooded && behind.iter().any(|is_behind| is_behind[p]),
         });
         at_risk.downstream[q] = f64::from(is_flooded || !is_lifo(system, q));

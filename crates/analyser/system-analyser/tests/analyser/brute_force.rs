@@ -222,7 +222,7 @@ fn mean_failures(system: &System) -> f64 {
     }
     let in_zone = |zone: usize| {
         let mut system = system.clone();
-        system.shared[0].struck = zone;
+        system.shared[0].failed_instance = zone;
         settled_failures(&system)
     };
     (0..3).map(in_zone).sum::<f64>() / 3.0

@@ -78,8 +78,7 @@ fn a_fan_out_is_the_tail_formula_and_a_hedge_its_product() {
 
 #[test]
 fn a_quorum_waits_for_the_second_of_three() {
-    let store =
-        "[component.db]\nkind = \"store\"\nconcurrency = 1000\nlatency = { mean = \"10 ms\" }\n[call.front.db]\nquorum = \"majority\"";
+    let store = "[component.db]\nkind = \"store\"\nconcurrency = 1000\nlatency = { mean = \"10 ms\" }\n[call.front.db]\nquorum = \"majority\"";
     let steady = steady(&system(
         "99 % within 10 ms",
         100.0,
@@ -223,8 +222,9 @@ fn a_result_within_sampling_noise_has_no_verdict() {
 
 #[test]
 fn availability_does_not_double_count_failures() {
-    let with =
-        |calls: &str, components: &[String]| up(&system("99 % within 1 s", 1.0, &(front(calls) + &components.concat())));
+    let with = |calls: &str, components: &[String]| {
+        up(&system("99 % within 1 s", 1.0, &(front(calls) + &components.concat())))
+    };
     let [a, b, c] = ["a", "b", "c"].map(|name| other(name, "availability = \"90 %\""));
     let own = |name: &str, more: &str| format!("[component.{name}]\nlatency = {{ mean = \"1 ms\" }}\n{more}\n");
     // Three redundant components with a shared dependency.
@@ -266,7 +266,10 @@ fn availability_does_not_double_count_failures() {
             "[\"c\", \"x\"]",
             &[
                 x,
-                own("c", "kind = \"store\"\navailability = \"90 %\"\ndetection_time = \"0 s\""),
+                own(
+                    "c",
+                    "kind = \"store\"\navailability = \"90 %\"\ndetection_time = \"0 s\"",
+                ),
                 writes,
             ],
         ),
@@ -316,6 +319,9 @@ fn a_queue_recovers_only_if_it_drains() {
 
 #[test]
 fn a_failed_item_does_not_block_the_queue() {
-    let system = queue("500 ms", "concurrency = 1\nerror_rate = \"20 %\"\nlatency = { mean = \"5 ms\" }");
+    let system = queue(
+        "500 ms",
+        "concurrency = 1\nerror_rate = \"20 %\"\nlatency = { mean = \"5 ms\" }",
+    );
     near(steady(&system).of_queue(&system, 1).unwrap().share, 0.8, 0.06);
 }

@@ -230,16 +230,16 @@ fn a_name_is_text_in_the_picture() {
 /// The final result from two workers that alternate runs.
 fn judged(request: &Value) -> Value {
     let mut executor = [Page::default(), Page::default()];
-    let mut said = executor.each_mut().map(|page| ask(page, request.clone()));
-    while let Some(due @ 1..) = said[0]["due"].as_u64() {
+    let mut responses = executor.each_mut().map(|page| ask(page, request.clone()));
+    while let Some(due @ 1..) = responses[0]["due"].as_u64() {
         let run = |case: u64| ask(&mut executor[case as usize % 2], json!({"run": {"case": case}}))["result"].take();
         let results: Vec<Value> = (0..due).map(run).collect();
-        said = executor
+        responses = executor
             .each_mut()
             .map(|page| ask(page, json!({"take": {"results": results}})));
     }
-    assert_eq!(said[0], said[1]);
-    said[0]["answer"].take()
+    assert_eq!(responses[0], responses[1]);
+    responses[0]["answer"].take()
 }
 
 #[test]
@@ -249,20 +249,23 @@ fn page_workers_match_the_terminal() {
     let effort = Effort::of(&system, 3).times(0.02);
     let mut request = json!({"judge": {"text": CHECKOUT, "seed": 3, "width": 480, "effort": 0.02}});
     let answer = Report::of(&system, effort);
-    let told = judged(&request);
+    let response = judged(&request);
     assert_eq!(
-        told["sections"],
+        response["sections"],
         json!([&answer.sections()[..], &[answer.crossovers()]].concat())
     );
-    assert_eq!(list(&told["faults"]).len(), 3);
+    assert_eq!(list(&response["faults"]).len(), 3);
     let review = system_analyser::Review::of(&system, effort, system_analyser::Depth::Full, |_| {}, |_| {});
-    assert_eq!(told["markdown"], review.markdown());
+    assert_eq!(response["markdown"], review.markdown());
 
     let other = set(CHECKOUT, "component.web.replicas", "9");
     let (rows, ahead) = against(&system, &read(&other).unwrap(), effort).unwrap();
     request["judge"]["against"] = other.into();
-    let told = judged(&request);
-    assert_eq!((&told["rows"], &told["sections"]), (&json!(rows), &json!([ahead])));
+    let response = judged(&request);
+    assert_eq!(
+        (&response["rows"], &response["sections"]),
+        (&json!(rows), &json!([ahead]))
+    );
 }
 
 #[test]

@@ -11,7 +11,7 @@ const WEB: &str = "[component.web]\nreplicas = 2\nlatency = { p50 = \"5 ms\", p9
 fn errors_give_their_line() {
     let db = WEB.replace("web", "db");
     for (components, line, says) in [
-        (format!("{WEB}slotts = 4"), 7, "did you mean “concurrency”?"),
+        (format!("{WEB}concurency = 4"), 7, "did you mean “concurrency”?"),
         (
             format!("{WEB}hit_rate = \"9 %\""),
             7,
@@ -152,10 +152,7 @@ fn hints_suggest_the_key_with_the_same_meaning() {
         let error = read(&text("p99 < 1s", 100.0, &components)).unwrap_err();
         assert!(error.what.contains(hint), "{error}");
     }
-    for (source, format) in [
-        ("# Shop\nslo: 99 % within 500 ms", "YAML"),
-        ("{\n\"load\": 1}", "JSON"),
-    ] {
+    for (source, format) in [("# Shop\nslo: 99 % within 500 ms", "YAML"), ("{\n\"load\": 1}", "JSON")] {
         let error = read(source).unwrap_err();
         assert!(
             error.what.contains(format) && error.what.contains("must be TOML"),

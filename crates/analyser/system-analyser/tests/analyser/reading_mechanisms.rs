@@ -28,7 +28,7 @@ fn a_route_overrides_only_what_it_names() {
     };
     let call = &system.calls[calls[0]];
     assert_eq!(
-        (call.route, call.times, call.attempts, call.timeout),
+        (call.route, call.count, call.attempts, call.timeout),
         (Some(0), 6.0, 3.0, 1.0)
     );
     assert_eq!(call.pool, system.calls[1].pool);

@@ -2,7 +2,7 @@
 
 use super::page::{fields, look, set};
 use serde_json::Value;
-use system_analyser::description::{Balance, FaultKind, FaultTarget, Kind, Quorum};
+use system_analyser::description::{FaultKind, FaultTarget, Kind, LoadBalancing, Quorum};
 use system_analyser::parameters::Tunable;
 use system_analyser::{EXAMPLES, System, read};
 
@@ -15,7 +15,22 @@ const RELEASED: [&str; 5] = [
     include_str!("../released/telemetry.toml"),
 ];
 const EVERY_KEY: &str = include_str!("../released/every-key.toml");
-const TWENTY: &str = include_str!("../twenty.toml");
+/// Old names in a route's tables, among current ones.
+const MIXED: &str = r#"
+slo = "99% within 1 s"
+load.rate = "10/s"
+[component.web]
+replicas = 1
+latency = "1 ms"
+asks.any = ["db"]
+[component.db]
+kind = "store"
+latency = "1 ms"
+[route.all]
+share = "100%"
+component.db.errors = "25%"
+call.web.db.time_out = "2 s"
+"#;
 
 /// The system that a text describes, without its line numbers.
 fn meaning(text: &str) -> System {
@@ -34,15 +49,26 @@ fn released_examples_are_the_same_systems_as_the_current_ones() {
 #[test]
 fn every_old_key_and_value_keeps_its_meaning() {
     let system = read(EVERY_KEY).unwrap();
-    assert_eq!((system.slo.within, system.up, system.load.per_s), (1.0, Some(0.5), 7.0));
+    assert_eq!(
+        (system.slo.within, system.availability_target, system.load.per_s),
+        (1.0, Some(0.5), 7.0)
+    );
     let [web, cache, db, jobs, worker] = &system.components[..] else {
         panic!()
     };
     assert_eq!(
-        (web.replicas_per_shard, web.concurrency, web.waiting, web.drop_expired),
+        (
+            web.replicas_per_shard,
+            web.concurrency,
+            web.queue_limit,
+            web.drop_expired
+        ),
         (2.0, 3.0, 4.0, true)
     );
-    assert_eq!((web.errors, web.up, web.detection_time), (0.25, 0.75, 5.0));
+    assert_eq!(
+        (web.error_rate, web.availability, web.detection_time),
+        (0.25, 0.75, 5.0)
+    );
     assert_eq!(
         (cache.shards, cache.kind),
         (6.0, Kind::Cache { hit_rate: 0.5, working_set: 8.0, miss_limit: 9.0 })
@@ -50,22 +76,26 @@ fn every_old_key_and_value_keeps_its_meaning() {
     assert_eq!((db.shards, db.replicas_per_shard), (4.0, 5.0));
     assert!(matches!(jobs.kind, Kind::Queue(slo) if slo.within == 30.0));
     assert_eq!(
-        [web.balance, db.balance, worker.balance],
-        [Balance::RoundRobin, Balance::LeastConnections, Balance::Random]
+        [web.load_balancing, db.load_balancing, worker.load_balancing],
+        [
+            LoadBalancing::RoundRobin,
+            LoadBalancing::LeastConnections,
+            LoadBalancing::Random
+        ]
     );
     let call = |key: &str| system.calls.iter().find(|call| system.key_of(call) == key).unwrap();
     let to_db = call("call.web.db");
     assert_eq!(
-        (to_db.timeout, to_db.attempts, to_db.backoff, to_db.budget),
+        (to_db.timeout, to_db.attempts, to_db.backoff, to_db.retry_budget),
         (2.0, 3.0, 4.0, 0.25)
     );
-    assert_eq!((to_db.times, to_db.fan_out, to_db.needs), (5.0, Some(4.0), 0.5));
+    assert_eq!((to_db.count, to_db.fan_out, to_db.wait_for), (5.0, Some(4.0), 0.5));
     assert_eq!(
         [to_db.quorum, call("call.cache.db").quorum],
         [Quorum::Majority, Quorum::One]
     );
     assert_eq!(
-        (&system.shared[0].components[..], system.shared[0].up),
+        (&system.shared[0].components[..], system.shared[0].availability),
         (&[0, 2][..], 0.5)
     );
     let faults: Vec<_> = system.faults.iter().map(|fault| (fault.kind, fault.duration)).collect();
@@ -80,6 +110,31 @@ fn every_old_key_and_value_keeps_its_meaning() {
         system.faults[0].target,
         FaultTarget::Replicas { component: 2, count: 2.0 }
     );
+}
+
+#[test]
+fn old_and_current_names_can_be_mixed() {
+    let current = MIXED
+        .replace("asks", "calls")
+        .replace("errors", "error_rate")
+        .replace("time_out", "timeout");
+    assert_eq!(meaning(MIXED), meaning(&current));
+}
+
+#[test]
+fn a_fault_ignores_a_key_that_has_no_effect_only_under_its_old_name() {
+    let fault = |key: &str| format!("{MIXED}[fault.f]\ncomponent = 'db'\nkind = 'down'\n{key}");
+    for (old, current) in [("by = 2", "factor = 2"), ("takes = '1 s'", "latency = '1 s'")] {
+        assert_eq!(meaning(&fault(old)), meaning(&fault("")));
+        let error = read(&fault(current)).unwrap_err();
+        assert!(error.what.contains("does not apply"), "{error}");
+    }
+}
+
+#[test]
+fn a_misspelt_old_name_suggests_the_current_one() {
+    let error = read(&RELEASED[0].replace("slots = 16", "slotts = 16")).unwrap_err();
+    assert!(error.what.contains("did you mean “concurrency”?"), "{error}");
 }
 
 #[test]
@@ -124,7 +179,7 @@ fn an_edit_in_the_form_renames_old_keys_and_keeps_the_meaning_and_the_comments()
         let each = text.lines().filter_map(|line| line.split_once('#'));
         each.map(|(_, comment)| comment.into()).collect()
     };
-    for old in RELEASED.into_iter().chain([EVERY_KEY, TWENTY, dotted, inline]) {
+    for old in RELEASED.into_iter().chain([EVERY_KEY, MIXED, dotted, inline]) {
         let edited = set(old, "load.rate", "3 per second");
         let (before, after) = (read(old).unwrap().with("load.rate", 3.0), read(&edited).unwrap());
         assert_eq!(

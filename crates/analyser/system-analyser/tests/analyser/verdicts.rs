@@ -152,7 +152,10 @@ fn availability_includes_the_errors_that_retries_do_not_hide() {
 
 #[test]
 fn timeouts_and_rejections_at_peak_load_miss_the_availability_target() {
-    for extra in ["[call.users.app]\ntimeout = \"3 ms\"", "concurrency = 1\nqueue_limit = 0"] {
+    for extra in [
+        "[call.users.app]\ntimeout = \"3 ms\"",
+        "concurrency = 1\nqueue_limit = 0",
+    ] {
         let system = fixture("steady-errors", extra).with("component.app.error_rate", 0.0);
         assert_eq!(
             report(&system)[5].findings[0].mark,
@@ -434,7 +437,11 @@ fn a_service_time_given_without_a_key_is_not_called_a_default() {
 fn drain_time_follows_from_the_backlog_after_other_faults() {
     // Capacity is 125 items/s, so a backlog drains at 25/s. The SLO tolerates a backlog of 3,000.
     for (queue_keys, fault, backlog) in [
-        ("", "component = 'worker'\nkind = 'slow'\nfactor = 5", (100.0 - 25.0) * 600.0),
+        (
+            "",
+            "component = 'worker'\nkind = 'slow'\nfactor = 5",
+            (100.0 - 25.0) * 600.0,
+        ),
         (
             "",
             "component = 'worker'\nkind = 'frozen'\nreplicas = 1",
@@ -444,7 +451,9 @@ fn drain_time_follows_from_the_backlog_after_other_faults() {
     ] {
         let system = queue_feeding(
             &format!("slo = '99% within 30 s'\n{queue_keys}"),
-            &format!("[component.worker]\nreplicas = 2\nconcurrency = 1\nlatency = '16 ms'\n[fault.f]\nduration = '10 min'\n{fault}"),
+            &format!(
+                "[component.worker]\nreplicas = 2\nconcurrency = 1\nlatency = '16 ms'\n[fault.f]\nduration = '10 min'\n{fault}"
+            ),
         );
         near(recovery_time(&system, 1), (backlog - 3_000.0) / 25.0, 0.12);
     }

@@ -18,7 +18,7 @@ pub struct Route {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handler {
     pub service_time: ServiceTime,
-    pub errors: f64,
+    pub error_rate: f64,
     pub steps: Vec<Step>,
 }
 
@@ -51,7 +51,7 @@ impl System {
             load: Load { per_s: self.load.per_s * route.share, ..self.load },
             routes: Vec::new(),
             name: self.name.clone(),
-            up: self.up,
+            availability_target: self.availability_target,
             components: self.components.clone(),
             calls: self.calls.clone(),
             shared: self.shared.clone(),
@@ -61,8 +61,8 @@ impl System {
         };
         only.calls[0] = Call { route: None, ..self.calls[route.entry].clone() };
         for (component, handler) in only.components.iter_mut().zip(&route.handlers) {
-            (component.service_time, component.errors, component.steps) =
-                (handler.service_time.clone(), handler.errors, handler.steps.clone());
+            (component.service_time, component.error_rate, component.steps) =
+                (handler.service_time.clone(), handler.error_rate, handler.steps.clone());
         }
         only
     }

@@ -38,7 +38,7 @@ pub(super) struct Caller {
 /// Collects outcomes until enough succeed or too many fail.
 pub(super) struct Gather {
     owner: Owner,
-    needs: u32,
+    needed: u32,
     may_fail: u32,
     delay: Delay,
     of: Gathering,
@@ -73,10 +73,10 @@ impl Rounds {
 }
 
 impl World<'_> {
-    fn gather(&mut self, owner: Owner, (sent, needs): (u32, u32), delay: Delay, of: Gathering) -> Owner {
+    fn gather(&mut self, owner: Owner, (sent, needed): (u32, u32), delay: Delay, of: Gathering) -> Owner {
         Owner::Gather(
             self.gathers
-                .open(Gather { owner, needs, may_fail: sent - needs, delay, of }),
+                .open(Gather { owner, needed, may_fail: sent - needed, delay, of }),
         )
     }
 
@@ -89,8 +89,8 @@ impl World<'_> {
         let awaited = made().filter(|(_, c)| !calls[**c].is_async).count() as u32;
         let mut owner = Owner::Job(job);
         if awaited > 1 {
-            let needs = if step.any { 1 } else { awaited };
-            owner = self.gather(owner, (awaited, needs), Delay::default(), Gathering::Outcomes);
+            let needed = if step.any { 1 } else { awaited };
+            owner = self.gather(owner, (awaited, needed), Delay::default(), Gathering::Outcomes);
         }
         for (i, c) in made() {
             let owner = if calls[*c].is_async { Owner::Nobody } else { owner };
@@ -102,16 +102,16 @@ impl World<'_> {
     pub(super) fn call(&mut self, c: usize, owner: Owner, caller: Caller, rng: Rng, cx: &mut Cx<'_>) {
         let call = &self.system.calls[c];
         // Stochastic rounding: 2.4 means three calls for 40% of requests, and two for the rest.
-        let times = (call.times + rng.per_request().of(1).unit()) as u32;
-        let mut rounds = Rounds { call: c as u32, caller, remaining: times, rng: rng.of(0) };
-        let fan_out = times.min(call.parallelism as u32);
+        let count = (call.count + rng.per_request().of(1).unit()) as u32;
+        let mut rounds = Rounds { call: c as u32, caller, remaining: count, rng: rng.of(0) };
+        let fan_out = count.min(call.parallelism as u32);
         if fan_out <= 1 {
             return self.round(rounds, owner, Delay::default(), cx);
         }
         let first: Vec<Rounds> = (0..fan_out).map(|_| rounds.take_one()).collect();
         let all = self.gather(
             owner,
-            (times, times),
+            (count, count),
             Delay::default(),
             Gathering::ParallelRounds(rounds),
         );
@@ -144,8 +144,8 @@ impl World<'_> {
                 is_exposed: exposure.unit() < self.states[call.to].target.exposure,
             };
             let tokens = &mut self.calls[link].retry_tokens;
-            *tokens =
-                (BUCKET_SIZE * f64::from(width.0)).min(*tokens + call.budget * call.quorum.called(replicas_per_shard));
+            *tokens = (BUCKET_SIZE * f64::from(width.0))
+                .min(*tokens + call.retry_budget * call.quorum.called(replicas_per_shard));
             let to = Destination { call: c, shard, index_in_shard: None, is_whole_call };
             if call.quorum == Quorum::One {
                 self.request(owner, caller, to, rng, cx);
@@ -187,8 +187,8 @@ impl World<'_> {
         // An optional call still waits for its remaining responses.
         let is_served = is_served
             || matches!(gather.of, Gathering::Round(rounds) if self.system.calls[rounds.call as usize].optional);
-        if is_served && gather.needs > 1 {
-            gather.needs -= 1;
+        if is_served && gather.needed > 1 {
+            gather.needed -= 1;
             if let Gathering::ParallelRounds(rounds @ Rounds { remaining: 1.., .. }) = &mut gather.of {
                 let next = rounds.take_one();
                 self.round(next, owner, Delay::default(), cx);

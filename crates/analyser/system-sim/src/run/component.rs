@@ -4,7 +4,7 @@ use super::injection::Target;
 use super::rng::Rng;
 use super::tracer::SpanId;
 use super::{Metrics, Plan};
-use crate::description::{Balance, FaultKind, Kind, QueueOrder, RateLimit};
+use crate::description::{FaultKind, Kind, LoadBalancing, QueueOrder, RateLimit};
 use sim::parts::{Cache, Key};
 use sim::{Discipline, Station, Time};
 use std::collections::{HashSet, VecDeque};
@@ -39,8 +39,8 @@ impl Replica {
         // A queue component's limit and order apply to its items.
         let station = match (component.kind, component.queue_order) {
             (Kind::Queue(_), _) => Station::new(size.concurrency, usize::MAX, Discipline::Fifo),
-            (_, QueueOrder::Fifo) => Station::new(size.concurrency, size.waiting, Discipline::Fifo),
-            (_, QueueOrder::Lifo) => Station::new(size.concurrency, size.waiting, Discipline::Lifo),
+            (_, QueueOrder::Fifo) => Station::new(size.concurrency, size.queue_limit, Discipline::Fifo),
+            (_, QueueOrder::Lifo) => Station::new(size.concurrency, size.queue_limit, Discipline::Lifo),
         };
         Replica { station, open: 0, fault: None, is_ejected: false, stalled: Vec::new() }
     }
@@ -70,7 +70,7 @@ pub(super) struct ComponentState {
     /// The replicas in service in each shard.
     pub(super) replicas_per_shard: usize,
     pub(super) target: Target,
-    balance: Balance,
+    load_balancing: LoadBalancing,
     turns: Vec<usize>,
     bucket: Option<TokenBucket>,
     pub(super) is_cache: bool,
@@ -105,10 +105,10 @@ impl ComponentState {
             target,
             replicas_per_shard: size.replicas_per_shard,
             // Consumers pull items when they have a free worker.
-            balance: if plan.system.is_consumer(p) {
-                Balance::LeastConnections
+            load_balancing: if plan.system.is_consumer(p) {
+                LoadBalancing::LeastConnections
             } else {
-                component.balance
+                component.load_balancing
             },
             turns: vec![0; size.shards],
             bucket: component.rate_limit.map(bucket),
@@ -170,7 +170,7 @@ impl ComponentState {
         rng: Rng,
     ) -> usize {
         let chosen = self.choose(shard, index_in_shard, last, rng);
-        if index_in_shard.is_none() && self.balance != Balance::Random {
+        if index_in_shard.is_none() && self.load_balancing != LoadBalancing::Random {
             self.turns[shard.index as usize] = chosen % self.replicas_per_shard + 1;
         }
         self.target.resolve(chosen, shard.is_exposed)
@@ -210,10 +210,10 @@ impl ComponentState {
         let mut in_turn = (0..replicas_per_shard)
             .map(|i| first + (turn + i) % replicas_per_shard)
             .filter(is_fit);
-        let chosen = match self.balance {
-            Balance::Random => drawn.find(is_fit),
-            Balance::RoundRobin => in_turn.next(),
-            Balance::LeastConnections => in_turn.take(COMPARED).min_by_key(|m| self.replicas[resolve(*m)].open),
+        let chosen = match self.load_balancing {
+            LoadBalancing::Random => drawn.find(is_fit),
+            LoadBalancing::RoundRobin => in_turn.next(),
+            LoadBalancing::LeastConnections => in_turn.take(COMPARED).min_by_key(|m| self.replicas[resolve(*m)].open),
         };
         chosen
             .or_else(|| (first..first + replicas_per_shard).find(|m| !is_ejected(*m)))

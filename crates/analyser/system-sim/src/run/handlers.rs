@@ -8,7 +8,7 @@ use std::rc::Rc;
 
 pub(super) struct Handler<'a> {
     pub service_time: Rc<Quantiles>,
-    pub errors: f64,
+    pub error_rate: f64,
     pub steps: &'a [Step],
     /// The mean time for which a worker waits for downstream calls, which filler jobs do not make.
     pub(super) downstream: Time,
@@ -31,7 +31,7 @@ impl<'a> Handlers<'a> {
                 service_time => Rc::new(service_time.quantiles()),
             };
             let downstream = time((plan.scale.sizes[p].hold_time - service_time.mean().as_secs()).max(0.0));
-            Handler { service_time, errors: view.errors(p), steps: view.steps(p), downstream }
+            Handler { service_time, error_rate: view.error_rate(p), steps: view.steps(p), downstream }
         };
         let of_route = |view| (0..components.len()).map(|p| handler(&view, p)).collect();
         Handlers(RouteView::all(plan.system).into_iter().map(of_route).collect())

@@ -36,13 +36,13 @@ impl Target {
             }
             Some(FaultTarget::Shared(s)) if plan.system.shared[s].components.contains(&p) => {
                 // Each shard's replicas are spread across the instances. Without replicas, the shards are.
-                let Shared { count, struck, .. } = plan.system.shared[s];
+                let Shared { count, failed_instance, .. } = plan.system.shared[s];
                 let (spread, real) = if size.replicas_per_shard > 1 {
                     (size.replicas_per_shard, component.replicas_per_shard)
                 } else {
                     (all, component.shards)
                 };
-                let lost = (real as usize).saturating_sub(struck).div_ceil(count);
+                let lost = (real as usize).saturating_sub(failed_instance).div_ceil(count);
                 let is_lost = |m: &usize| (m % spread).is_multiple_of(count) && m % spread / count < lost;
                 ((0..all).filter(is_lost).collect(), lost as f64 / real)
             }
@@ -186,8 +186,8 @@ impl World<'_> {
             FaultTarget::Shared(s) => {
                 let places =
                     component.replicas_per_shard as usize..(component.replicas_per_shard + standby.count) as usize;
-                let Shared { count, struck, .. } = self.system.shared[s];
-                places.filter(|i| i % count != struck).count() as f64
+                let Shared { count, failed_instance, .. } = self.system.shared[s];
+                places.filter(|i| i % count != failed_instance).count() as f64
             }
             FaultTarget::Replicas { .. } | FaultTarget::Load { .. } => standby.count,
         };

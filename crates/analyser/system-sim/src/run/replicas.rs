@@ -171,7 +171,7 @@ impl World<'_> {
     pub(super) fn worked(&mut self, key: Key, cx: &mut Cx<'_>) {
         let job = &self.jobs[key];
         let ((p, replica), &Job { rng, route, span, .. }) = (job.place(), job);
-        let (state, errors) = (&mut self.states[p], self.handlers.of(route, p).errors);
+        let (state, errors) = (&mut self.states[p], self.handlers.of(route, p).error_rate);
         let replica = &mut state.replicas[replica];
         if replica.is_hung() {
             return replica.stalled.push(key);
@@ -187,7 +187,7 @@ impl World<'_> {
                 self.fetch(key, cx);
             }
             Kind::Queue(_) => {
-                let has_room = state.backlog.len() < self.plan.scale.sizes[p].waiting.max(1);
+                let has_room = state.backlog.len() < self.plan.scale.sizes[p].queue_limit.max(1);
                 if has_room {
                     state.backlog.push_back(Item { came: cx.now(), rng, route, span });
                     self.deliver(p, cx);

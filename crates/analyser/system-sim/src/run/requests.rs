@@ -212,7 +212,7 @@ impl World<'_> {
             self.record_action(Control::RetryBudget, call);
         }
         let may = self.calls[link].retry_tokens >= 1.0 && self.is_awaited(key);
-        if may && self.system.calls[call].budget.is_finite() {
+        if may && self.system.calls[call].retry_budget.is_finite() {
             self.calls[link].retry_tokens -= 1.0;
         }
         may

@@ -24,17 +24,14 @@ pub struct Scale {
 #[derive(Serialize, Deserialize)]
 pub struct Size {
     pub shards: usize,
-    #[serde(rename = "copies")]
     pub replicas_per_shard: usize,
-    #[serde(rename = "slots")]
     pub concurrency: usize,
-    pub waiting: usize,
+    pub queue_limit: usize,
     /// A simulated replica's load and capacity relative to a real one's.
     pub fraction: f64,
     /// Worker counts are rounded up. To compensate, a worker idles for this fraction of each request's duration.
     pub rest: f64,
     /// The mean time for which a request holds a worker in steady state.
-    #[serde(rename = "held")]
     pub hold_time: f64,
 }
 
@@ -67,7 +64,7 @@ impl Scale {
             };
             let fraction = component.replicas() / by / (shards * replicas_per_shard);
             let (concurrency, rest) = workers(component.concurrency * fraction);
-            let waiting = component.waiting
+            let queue_limit = component.queue_limit
                 * if matches!(component.kind, Kind::Queue(_)) {
                     by.recip()
                 } else {
@@ -78,7 +75,7 @@ impl Scale {
                 replicas_per_shard: replicas_per_shard as usize,
                 concurrency,
                 fraction,
-                waiting: waiting.ceil() as usize,
+                queue_limit: queue_limit.ceil() as usize,
                 rest,
                 hold_time: hold_time[p],
             }

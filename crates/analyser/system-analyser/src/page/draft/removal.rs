@@ -14,7 +14,7 @@ const NO_ROUTE: &str = "";
 impl Draft {
     /// If the component calls only one other, as a cache, a queue or a proxy does, its callers call that one instead.
     pub(super) fn remove_component(&mut self, name: &str) {
-        if let [next] = &self.asked(name)[..]
+        if let [next] = &self.callees(name)[..]
             && next != name
         {
             let before = Draft(self.0.clone());
@@ -36,7 +36,7 @@ impl Draft {
     /// Everything that calls a component on any route, including users.
     fn callers(&self, name: &str) -> Vec<String> {
         let mut callers = self.owned_names(&["component"]);
-        callers.retain(|caller| self.asked(caller).iter().any(|callee| callee == name));
+        callers.retain(|caller| self.callees(caller).iter().any(|callee| callee == name));
         let is_entry = match &self.names(&["route"])[..] {
             [] => self.names(&["component"]).first() == Some(&name),
             routes => routes.iter().any(|route| self.entry(route) == Some(name)),

@@ -50,7 +50,7 @@ impl Report<'_> {
         all
     }
 
-    /// The same, aimed at the components that a fault strikes.
+    /// The same, aimed at the components that a fault affects.
     fn cheap_fixes_for(&self, worst: &FaultImpact) -> Vec<Change> {
         let (system, fault) = (self.system, &worst.fault);
         let is_faulty = |p| is_affected(system, fault, p);

@@ -1,7 +1,7 @@
 //! The standard changes. Each instruction, followed literally, must give the system that is tested.
 
 use crate::cause::Cause;
-use crate::description::{Balance, Call, CircuitBreaker, ConnectionPool, Kind, Quorum, Standby, System};
+use crate::description::{Call, CircuitBreaker, ConnectionPool, Kind, LoadBalancing, Quorum, Standby, System};
 use crate::faults::{FaultImpact, MITIGATIONS, is_affected};
 use crate::flow;
 use crate::format::{given, list, money, rounded};
@@ -208,7 +208,7 @@ impl Report<'_> {
             let component = &system.components[*p];
             matches!(component.kind, Kind::Service | Kind::Store)
                 && component.replicas_per_shard > 1.0
-                && component.balance != Balance::LeastConnections
+                && component.load_balancing != LoadBalancing::LeastConnections
                 && !system.is_consumer(*p)
                 && system
                     .calls
@@ -218,7 +218,7 @@ impl Report<'_> {
         let all = (0..system.components.len()).filter(|p| is_selected(*p));
         let balanced: Vec<usize> = all.filter(can_improve).collect();
         for &p in &balanced {
-            changed.components[p].balance = Balance::LeastConnections;
+            changed.components[p].load_balancing = LoadBalancing::LeastConnections;
         }
         let advice = format!(
             "Set `load_balancing = \"least connections\"` on {}",
@@ -308,5 +308,5 @@ impl Report<'_> {
 }
 
 fn retry_once(call: &mut Call) {
-    (call.attempts, call.budget) = (2.0, 0.1);
+    (call.attempts, call.retry_budget) = (2.0, 0.1);
 }

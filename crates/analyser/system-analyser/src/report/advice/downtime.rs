@@ -45,7 +45,7 @@ impl Report<'_> {
         let (mut harmless, mut harmful) = (None, None::<(Gain, _)>);
         for ((instruction, changed), removable) in self.downtime_candidates() {
             let at_best = self.availability.up + removable + availability::total(&changed, &in_use) - by_formula;
-            let meets_target = system.up.is_some_and(|target| at_best >= target);
+            let meets_target = system.availability_target.is_some_and(|target| at_best >= target);
             if changed == *system || !(Gain { meets_target, saved: at_best - self.availability.up }).beats(bar) {
                 continue;
             }
@@ -110,7 +110,7 @@ impl Report<'_> {
         add(self.timeouts(&|call| is_hung(call.to) || is_blocking(call)), &hangs);
         add(self.isolate(is_blocking), &|_| false);
         add(
-            Vec::from_iter(self.retry(&|p| system.components[p].errors > 0.0)),
+            Vec::from_iter(self.retry(&|p| system.components[p].error_rate > 0.0)),
             &|_| false,
         );
         let overloads = |loss: &Loss| !hangs(loss) && loss.amplified().is_some();

@@ -186,13 +186,16 @@ fn compare(original: &System, imported: &System, spans: &[Span]) -> Result<(), T
                 ratio.ln().abs() <= 0.01 + 1.5 / (samples as f64).sqrt(),
                 "{at}: {ratio} × the median"
             );
-            prop_assert!(is_close(found.errors, handler.errors, samples), "{at}: error rate");
+            prop_assert!(
+                is_close(found.error_rate, handler.error_rate, samples),
+                "{at}: error rate"
+            );
             let (found_calls, calls) = (calls_of(imported, &found.steps), calls_of(original, &handler.steps));
             let structure = |&(callee, step, call): &(&str, usize, &Call)| {
                 (
                     callee.to_string(),
                     step,
-                    call.times,
+                    call.count,
                     call.parallelism,
                     call.is_async,
                     call.optional,
