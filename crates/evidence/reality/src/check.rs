@@ -17,7 +17,7 @@ pub(crate) struct Check {
     /// A short title.
     pub(crate) title: &'static str,
     /// The question that the check answers.
-    pub(crate) asks: &'static str,
+    pub(crate) question: &'static str,
     /// Its page in the book, below `src/`.
     pub(crate) page: &'static str,
     /// Required servers and their minimum versions.
@@ -32,8 +32,8 @@ pub(crate) struct Check {
     pub(crate) metrics: &'static [Metric],
     /// The model's assumptions, at least one of which is false if the measurements disagree.
     pub(crate) assumes: &'static [&'static str],
-    /// The limitations of the experiment.
-    pub(crate) silent: &'static str,
+    /// What the experiment cannot show.
+    pub(crate) limitations: &'static str,
     /// Measures the machine-specific model parameters, given the server versions.
     pub(crate) calibrate: fn(&Host, &BTreeMap<String, String>, &mut Settings) -> Result<()>,
     /// Computes the models' predictions deterministically.

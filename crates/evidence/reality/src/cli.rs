@@ -163,17 +163,17 @@ fn chosen(names: &[String]) -> Result<Vec<Entry>> {
 
 fn list() -> Result<()> {
     for check in Entry::all() {
-        let (title, asks, page, seconds) = match check {
-            Entry::Model(c) => (c.title, c.asks, c.page, (c.seconds)(c.trials.0)),
+        let (title, question, page, seconds) = match check {
+            Entry::Model(c) => (c.title, c.question, c.page, (c.seconds)(c.trials.0)),
             Entry::Outcomes(c) => (
                 c.title,
-                c.asks,
+                c.question,
                 c.page,
                 outcomes::seconds(c.cases, outcomes::TRIALS, false),
             ),
         };
         println!("{}  {title}", check.id());
-        println!("    {asks}  (src/{page})");
+        println!("    {question}  (src/{page})");
         let mut missing = check.needs();
         missing.retain(|(program, least)| require(program, least).is_err());
         let runs = |case: &outcomes::Case| {

@@ -77,7 +77,7 @@ pub(crate) fn head(check: &Check, trials: u32, versions: &BTreeMap<String, Strin
         "\n{}  {}\n{}\nRunning {trials} {noun} ({}){with}. This takes about {:.0} s.",
         check.id,
         check.title,
-        check.asks,
+        check.question,
         check.trial,
         (check.seconds)(trials)
     )
@@ -148,7 +148,7 @@ pub(crate) fn comparison(check: &Check, report: &Report) -> String {
     match report.verdict() {
         Verdict::InBand => {
             lines.push("IN BAND: the measurements are within the predicted intervals. This run does not refute the model, but cannot prove it either.".into());
-            lines.push(format!("Limits of this experiment: {}", check.silent));
+            lines.push(format!("Limits of this experiment: {}", check.limitations));
         }
         Verdict::OutOfBand => {
             lines.push(

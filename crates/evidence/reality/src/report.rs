@@ -22,8 +22,9 @@ pub(crate) struct Report {
     pub(crate) trial: String,
     /// The model's assumptions, at least one of which is false if the measurements disagree.
     pub(crate) assumes: Vec<String>,
-    /// The limitations of the experiment.
-    pub(crate) silent: String,
+    /// What the experiment cannot show.
+    #[serde(rename = "silent")]
+    pub(crate) limitations: String,
     /// Run parameters and calibration results.
     pub(crate) setting: Settings,
     /// The metrics compared with the models.
@@ -131,8 +132,8 @@ mod tests {
             );
             assert_eq!(report.verdict(), Verdict::InBand, "{}", check.id);
             assert_eq!(
-                (report.trial.as_str(), report.silent.as_str()),
-                (check.trial, check.silent)
+                (report.trial.as_str(), report.limitations.as_str()),
+                (check.trial, check.limitations)
             );
             assert_eq!(report.assumes, check.assumes);
             for model in report.answers.iter().flat_map(|a| &a.models) {

@@ -159,7 +159,7 @@ fn compare(
         versions,
         trial: check.trial.into(),
         assumes: check.assumes.iter().map(|a| a.to_string()).collect(),
-        silent: check.silent.into(),
+        limitations: check.limitations.into(),
         setting,
         answers,
         samples,

@@ -23,7 +23,7 @@ use std::time::{Duration, Instant};
 pub(super) static CHECK: Check = Check {
     id: "R2",
     title: "A broken backend behind HAProxy",
-    asks: "One of ten backends fails every request immediately. What share of the traffic does it receive?",
+    question: "One of ten backends fails every request immediately. What share of the traffic does it receive?",
     page: "reality/r2-black-hole.md",
     needs: &[(&HAPROXY, "2")],
     trial: "3 s of traffic per algorithm in each trial",
@@ -52,7 +52,7 @@ pub(super) static CHECK: Check = Check {
         "HAProxy adds no latency to requests for the nine healthy backends",
         "no health check removes the broken backend",
     ],
-    silent: "The check covers only one failure mode. When the algorithm counts in-flight requests, a slow or hung backend receives less traffic, not more. A health check that detects the errors would remove the broken backend.",
+    limitations: "The check covers only one failure mode. When the algorithm counts in-flight requests, a slow or hung backend receives less traffic, not more. A health check that detects the errors would remove the broken backend.",
     calibrate,
     expect,
     measure,

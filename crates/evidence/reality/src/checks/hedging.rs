@@ -18,7 +18,7 @@ use std::time::{Duration, Instant};
 pub(super) static CHECK: Check = Check {
     id: "R4",
     title: "Hedged requests to Redis",
-    asks: "A query fans out to ten shards and waits for the slowest. 1% of requests are slow, and after 12 ms a hedged request goes to another server. What is the p99 query latency?",
+    question: "A query fans out to ten shards and waits for the slowest. 1% of requests are slow, and after 12 ms a hedged request goes to another server. What is the p99 query latency?",
     page: "reality/r4-hedging.md",
     needs: &[(&REDIS, "7")],
     trial: "8 s of queries per case in each trial",
@@ -65,7 +65,7 @@ pub(super) static CHECK: Check = Check {
         "the two servers of a shard receive equal shares of its traffic",
         "network and client latency are negligible",
     ],
-    silent: "We injected the slow requests ourselves. Only your own measurements can show whether slowness in your system affects single requests or whole servers.",
+    limitations: "We injected the slow requests ourselves. Only your own measurements can show whether slowness in your system affects single requests or whole servers.",
     calibrate,
     expect,
     measure,

@@ -13,7 +13,7 @@ use std::thread;
 pub(crate) static CHECK: Experiment = Experiment {
     id: "R9",
     title: "Both said OK",
-    asks: "Orders are in PostgreSQL and shipping jobs in Redis, and both servers fail. Is every order shipped once?",
+    question: "Orders are in PostgreSQL and shipping jobs in Redis, and both servers fail. Is every order shipped once?",
     page: "reality/r9-both-said-ok.md",
     setting: &[
         ("orders", 250.0),
@@ -79,7 +79,7 @@ pub(crate) static CHECK: Experiment = Experiment {
             ..PUSH
         },
     ],
-    silent: "We chose the moment of the fault, so the check shows what can happen, but not how often. Replication, drive caches and managed services are not tested.",
+    limitations: "We chose the moment of the fault, so the check shows what can happen, but not how often. Replication, drive caches and managed services are not tested.",
 };
 
 const PUSH: Case = Case {

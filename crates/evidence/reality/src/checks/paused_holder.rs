@@ -18,7 +18,7 @@ use std::time::{Duration, Instant};
 pub(super) static CHECK: Check = Check {
     id: "R5",
     title: "A paused lock holder",
-    asks: "A process holds a lock in etcd and is paused for longer than its lease. When it resumes, what stops it from writing?",
+    question: "A process holds a lock in etcd and is paused for longer than its lease. When it resumes, what stops it from writing?",
     page: "reality/r5-frozen-holder.md",
     needs: &[(&ETCD, "3.4")],
     trial: "one paused holder of each kind per trial",
@@ -55,7 +55,7 @@ pub(super) static CHECK: Check = Check {
         "a process cannot detect a pause between its clock check and its write",
         "the store remembers the highest token it has seen, and rejects writes with a lower token",
     ],
-    silent: "The check uses one store on one machine. A fencing token helps only if every write passes through a component that checks it.",
+    limitations: "The check uses one store on one machine. A fencing token helps only if every write passes through a component that checks it.",
     calibrate,
     expect,
     measure,

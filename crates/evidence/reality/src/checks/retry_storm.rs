@@ -20,7 +20,7 @@ use std::time::{Duration, Instant};
 pub(super) static CHECK: Check = Check {
     id: "R6",
     title: "A retry storm",
-    asks: "A server at 70% utilisation is paused for 2.5 s. Its clients make up to four attempts per request. Does it recover without intervention?",
+    question: "A server at 70% utilisation is paused for 2.5 s. Its clients make up to four attempts per request. Does it recover without intervention?",
     page: "reality/r6-retry-storm.md",
     needs: &[],
     trial: "one outage per configuration in each trial",
@@ -55,7 +55,7 @@ pub(super) static CHECK: Check = Check {
         "the server processes a request even if its client has already timed out",
         "the server has a single FIFO queue",
     ],
-    silent: "We wrote the server ourselves, so this check tests the model of queues and timeouts, not a real product.",
+    limitations: "We wrote the server ourselves, so this check tests the model of queues and timeouts, not a real product.",
     calibrate,
     expect,
     measure,
@@ -124,7 +124,7 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
         })
     };
     let model = "lab: the design's simulation";
-    let [[long, tries], [short, _], [budget, _]] = CASES.map(|(_, queue, budget)| of(queue, budget));
+    let [[long, attempts], [short, _], [budget, _]] = CASES.map(|(_, queue, budget)| of(queue, budget));
     let most = |(low, high): (f64, f64)| (low, f64::min(high, 100.0));
     vec![
         expects("long_queue", model, most(widen(long, 3.0))),
@@ -136,7 +136,7 @@ fn expect(setting: &Settings) -> Vec<Expectation> {
         expects(
             "tries",
             model,
-            (0.95 * tries.0, f64::min(1.05 * tries.1, f64::from(MAX_ATTEMPTS))),
+            (0.95 * attempts.0, f64::min(1.05 * attempts.1, f64::from(MAX_ATTEMPTS))),
         ),
         expects("short_queue", model, most(widen(short, 3.0))),
         expects("budget", model, most(widen(budget, 3.0))),
@@ -188,7 +188,7 @@ struct Outcome {
     /// Its start time within the run.
     at: Duration,
     served: bool,
-    tries: u32,
+    attempts: u32,
 }
 
 fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
@@ -209,7 +209,7 @@ fn measure(host: &Host, setting: &Settings) -> Result<Samples> {
             let share = |sum: u32| f64::from(sum) / last.len().max(1) as f64;
             let mut note = |what: &str, value: f64| samples.entry(format!("{name}_{what}")).or_default().push(value);
             note("served", 100.0 * share(last.iter().map(|r| u32::from(r.served)).sum()));
-            note("tries", share(last.iter().map(|r| r.tries).sum()));
+            note("tries", share(last.iter().map(|r| r.attempts).sum()));
         }
         Ok(samples)
     })
@@ -266,13 +266,13 @@ fn outage(host: &Host, setting: &Settings, queue: usize, budget: f64, seed: u64)
                 if let Ok(mut budget) = budget.lock() {
                     budget.firsts += 1;
                 }
-                let (mut served, mut tries) = (attempt(port, timeout), 1);
-                while !served && tries < MAX_ATTEMPTS && budget.lock().is_ok_and(|mut b| b.allows()) {
+                let (mut served, mut attempts) = (attempt(port, timeout), 1);
+                while !served && attempts < MAX_ATTEMPTS && budget.lock().is_ok_and(|mut b| b.allows()) {
                     served = attempt(port, timeout);
-                    tries += 1;
+                    attempts += 1;
                 }
                 if let Ok(mut all) = all.lock() {
-                    all.push(Outcome { at, served, tries });
+                    all.push(Outcome { at, served, attempts });
                 }
             });
         }
@@ -282,9 +282,9 @@ fn outage(host: &Host, setting: &Settings, queue: usize, budget: f64, seed: u64)
     })?;
     let all = all.into_inner().map_err(|_| anyhow!("a client thread panicked"))?;
     let before = || all.iter().filter(|r| r.at + timeout < from);
-    let (made, well) = (before().count(), before().filter(|r| r.served).count());
-    if well * 100 < made * 97 {
-        return Err(Unfit(format!("{} of {made} requests failed before the outage", made - well)).into());
+    let (made, served) = (before().count(), before().filter(|r| r.served).count());
+    if served * 100 < made * 97 {
+        return Err(Unfit(format!("{} of {made} requests failed before the outage", made - served)).into());
     }
     Ok(all)
 }

@@ -20,7 +20,7 @@ const UNTIL_EXPIRY: &str = "whole TTL";
 pub(crate) static CHECK: Experiment = Experiment {
     id: "R10",
     title: "The stale refill",
-    asks: "A row is updated, and its cache entry is deleted. For how long do readers still get the old value?",
+    question: "A row is updated, and its cache entry is deleted. For how long do readers still get the old value?",
     page: "reality/r10-stale-refill.md",
     setting: &[
         ("ttl_s", 5.0),
@@ -68,7 +68,7 @@ pub(crate) static CHECK: Experiment = Experiment {
             ..NO_REPAIR
         },
     ],
-    silent: "We chose the lag, the pause and the TTL, so the check shows what can happen, but not how often. Lost deletes, failover and managed services are not tested.",
+    limitations: "We chose the lag, the pause and the TTL, so the check shows what can happen, but not how often. Lost deletes, failover and managed services are not tested.",
 };
 
 const NO_REPAIR: Case = Case {

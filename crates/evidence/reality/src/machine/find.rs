@@ -1,7 +1,6 @@
 //! Locates server binaries and parses their versions.
 
 use super::Account;
-use std::env;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -62,17 +61,18 @@ const VERSIONS: [&str; 4] = [
 
 /// Searches `PATH` and the common locations for a server.
 pub(crate) fn find(program: &Program) -> Option<Found> {
-    let path = env::var_os("PATH").unwrap_or_default();
-    let folders = env::split_paths(&path)
-        .chain(MORE.iter().map(PathBuf::from))
-        .chain(VERSIONS.iter().flat_map(|folder| newest_first(Path::new(folder))));
-    folders.map(|folder| folder.join(program.file)).find_map(|path| {
-        let version = match program.version {
-            Version::Flag(flag) => version(&path, flag)?,
-            Version::Files(read) => read(&path)?,
-        };
-        Some(Found { path, version })
-    })
+    let on_path = which::which_all(program.file).into_iter().flatten();
+    let versioned = VERSIONS.iter().flat_map(|folder| newest_first(Path::new(folder)));
+    let folders = MORE.iter().map(PathBuf::from).chain(versioned);
+    on_path
+        .chain(folders.map(|folder| folder.join(program.file)))
+        .find_map(|path| {
+            let version = match program.version {
+                Version::Flag(flag) => version(&path, flag)?,
+                Version::Files(read) => read(&path)?,
+            };
+            Some(Found { path, version })
+        })
 }
 
 /// Finds a server of version `least` or newer.
@@ -202,7 +202,7 @@ mod tests {
 
     #[test]
     fn version_probes_run_unprivileged_in_the_root_directory() {
-        let file = env::temp_dir().join(format!("reality-probe-{}", std::process::id()));
+        let file = std::env::temp_dir().join(format!("reality-probe-{}", std::process::id()));
         std::fs::write(&file, r#"[ "$(id -u)" != 0 ] && [ "$(pwd)" = / ] && echo 1.2"#).unwrap();
         let found = version(Path::new("/bin/sh"), file.to_str().unwrap());
         std::fs::remove_file(&file).unwrap();
@@ -211,7 +211,7 @@ mod tests {
 
     #[test]
     fn newest_postgresql_comes_first() {
-        let folder = env::temp_dir().join(format!("reality-versions-{}", std::process::id()));
+        let folder = std::env::temp_dir().join(format!("reality-versions-{}", std::process::id()));
         for name in [
             "9.6",
             "15",

@@ -17,6 +17,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command, Stdio};
 use std::thread;
 use std::time::Duration;
+use walkdir::WalkDir;
 
 /// A handle to the janitor. Dropping it triggers the cleanup and waits for it.
 #[derive(Debug)]
@@ -100,9 +101,8 @@ pub(crate) fn clean_up_after(folder: &Path) -> Result<()> {
     tree::kill(&servers);
     kill_process_group(group, Signal::KILL)?;
     leader.wait()?;
-    let below = |folder: &Path| fs::read_dir(folder).into_iter().flatten().flatten().map(|e| e.path());
-    for data in below(folder).flat_map(|home| below(&home).collect::<Vec<_>>()) {
-        free_shared_memory(&data);
+    for data in WalkDir::new(folder).min_depth(2).max_depth(2).into_iter().flatten() {
+        free_shared_memory(data.path());
     }
     disk::release_all(folder)?;
     // Retry, because a dying server may create files during the deletion.

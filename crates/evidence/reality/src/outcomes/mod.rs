@@ -20,7 +20,7 @@ pub(crate) struct Experiment {
     /// A short title.
     pub(crate) title: &'static str,
     /// The question that the check answers.
-    pub(crate) asks: &'static str,
+    pub(crate) question: &'static str,
     /// Its page in the book, below `src/`.
     pub(crate) page: &'static str,
     /// The workload's parameters, which the page quotes.
@@ -29,8 +29,8 @@ pub(crate) struct Experiment {
     pub(crate) columns: &'static [Column],
     /// The table's rows.
     pub(crate) cases: &'static [Case],
-    /// The limitations of the experiment.
-    pub(crate) silent: &'static str,
+    /// What the experiment cannot show.
+    pub(crate) limitations: &'static str,
 }
 
 /// Something that is measured for every case.

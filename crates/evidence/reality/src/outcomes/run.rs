@@ -38,7 +38,7 @@ pub(crate) fn run(
         "\n{}  {}\n{}\nRunning each case {times}{}. This takes about {:.0} s.",
         check.id,
         check.title,
-        check.asks,
+        check.question,
         output::with_servers(&versions),
         seconds(cases.iter().copied(), trials, mounts.is_some())
     ));
@@ -168,7 +168,7 @@ fn conclude(check: &Experiment, report: &Report, options: &Options, power_cut: b
     if check.cuts_power() && !power_cut {
         options.say("The power was not cut. That needs --power-cut, Linux and root: see src/reality/README.md.");
     }
-    options.say(&format!("Limits of this experiment: {}", check.silent));
+    options.say(&format!("Limits of this experiment: {}", check.limitations));
     options.say(&format!("Full report: {}", file.display()));
     Ok(if as_expected {
         Outcome::InBand

@@ -15,7 +15,7 @@ use std::thread;
 pub(crate) static CHECK: Experiment = Experiment {
     id: "R8",
     title: "The server said OK",
-    asks: "A server acknowledges every write, and then it is killed or loses power. How many writes are lost?",
+    question: "A server acknowledges every write, and then it is killed or loses power. How many writes are lost?",
     page: "reality/r8-server-said-ok.md",
     setting: &[("writes", 250.0), ("gap_ms", 10.0)],
     columns: &[KILL, POWER_CUT, FLUSHES],
@@ -33,7 +33,7 @@ pub(crate) static CHECK: Experiment = Experiment {
         rabbitmq::CLASSIC,
         rabbitmq::QUORUM,
     ],
-    silent: "Each server is a single node, so replication is not tested, and nor are drive caches or managed services. A run lasts seconds; a longer one would usually lose only its newest writes.",
+    limitations: "Each server is a single node, so replication is not tested, and nor are drive caches or managed services. A run lasts seconds; a longer one would usually lose only its newest writes.",
 };
 
 const KILL: Column = Column {

@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 pub(super) static CHECK: Check = Check {
     id: "R1",
     title: "An election in etcd",
-    asks: "A three-node etcd cluster loses its leader. How long does it take to elect a new one?",
+    question: "A three-node etcd cluster loses its leader. How long does it take to elect a new one?",
     page: "reality/r1-election.md",
     needs: &[(&ETCD, "3.4")],
     trial: "one leader failure per trial",
@@ -51,7 +51,7 @@ pub(super) static CHECK: Check = Check {
         "network and disk latency are negligible compared with a tick",
         "the leader dies at a random moment between two heartbeats",
     ],
-    silent: "All three nodes run on one machine and share one clock. A real network, a slow disk or a busy host makes elections longer and more frequent.",
+    limitations: "All three nodes run on one machine and share one clock. A real network, a slow disk or a busy host makes elections longer and more frequent.",
     calibrate,
     expect,
     measure,

@@ -33,7 +33,7 @@ macro_rules! metric {
 pub(super) static CHECK: Check = Check {
     id: "R7",
     title: "A system imported from traces",
-    asks: "A shop is traced at low load and imported. Does the analyser predict its latency under load, and its recovery from a 10 s hang?",
+    question: "A shop is traced at low load and imported. Does the analyser predict its latency under load, and its recovery from a 10 s hang?",
     page: "reality/r7-imported-shop.md",
     needs: &[(&HAPROXY, "2.0"), (&GUNICORN, "23")],
     trial: "11 min of load with one hang, for each configuration",
@@ -71,7 +71,7 @@ pub(super) static CHECK: Check = Check {
         "no listen backlog overflows before the system has recovered",
         "HAProxy and the tracing add no latency",
     ],
-    silent: "The services sleep instead of computing, so there is little contention for CPU, which the analyser does not model. There is one route, and no database, cache or real network.",
+    limitations: "The services sleep instead of computing, so there is little contention for CPU, which the analyser does not model. There is one route, and no database, cache or real network.",
     calibrate,
     expect,
     measure,

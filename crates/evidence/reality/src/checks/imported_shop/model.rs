@@ -28,7 +28,7 @@ pub(super) fn import(traces: &[u8], settings: &mut Settings) -> Result<()> {
         && system
             .calls
             .iter()
-            .all(|call| call.share == 1.0 && call.times == 1.0 && !call.is_async && !call.optional);
+            .all(|call| call.share == 1.0 && call.count == 1.0 && !call.is_async && !call.optional);
     ensure!(
         is_right,
         "the imported draft does not describe the shop:\n{}",

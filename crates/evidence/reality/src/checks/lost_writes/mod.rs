@@ -15,7 +15,7 @@ use std::time::{Duration, Instant};
 pub(super) static CHECK: Check = Check {
     id: "R3",
     title: "Acknowledged but lost",
-    asks: "A Redis primary is partitioned from its replica and stays up for another 3 s. The replica is then promoted. How many acknowledged writes are lost?",
+    question: "A Redis primary is partitioned from its replica and stays up for another 3 s. The replica is then promoted. How many acknowledged writes are lost?",
     page: "reality/r3-lost-writes.md",
     needs: &[(&REDIS, "5")],
     trial: "one partition and failover per configuration in each trial",
@@ -38,7 +38,7 @@ pub(super) static CHECK: Check = Check {
         "a write that the replica has acknowledged survives that replica's promotion",
         "the client sends 200 writes/s, one at a time",
     ],
-    silent: "The loss depends on the duration of the partition, which we chose. Observing no loss does not prove that loss is impossible: waiting for one replica does not give Redis consensus on the order of writes.",
+    limitations: "The loss depends on the duration of the partition, which we chose. Observing no loss does not prove that loss is impossible: waiting for one replica does not give Redis consensus on the order of writes.",
     calibrate,
     expect,
     measure,

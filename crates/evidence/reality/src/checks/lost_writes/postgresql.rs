@@ -16,7 +16,7 @@ use std::time::{Duration, Instant};
 pub(crate) static CHECK: Check = Check {
     id: "R3-postgresql",
     title: "Acknowledged but lost: PostgreSQL",
-    asks: "A PostgreSQL primary fails, and its standby, 50 ms away, is promoted. How many acknowledged rows are lost?",
+    question: "A PostgreSQL primary fails, and its standby, 50 ms away, is promoted. How many acknowledged rows are lost?",
     page: "reality/r3-lost-writes.md",
     needs: &[(&POSTGRESQL, "12")],
     trial: "one failover per scenario in each trial",
@@ -40,7 +40,7 @@ pub(crate) static CHECK: Check = Check {
         "the primary sends each write to the standby immediately, and it arrives 50 ms later",
         "eight clients insert a total of 400 rows/s, or fewer when commits wait for the standby",
     ],
-    silent: "We chose the network delay, and it largely determines the result. The kernel survives every failure, so the check does not test whether the disk really persists flushed writes.",
+    limitations: "We chose the network delay, and it largely determines the result. The kernel survives every failure, so the check does not test whether the disk really persists flushed writes.",
     calibrate,
     expect,
     measure,
