@@ -24,8 +24,6 @@ export const positionsOf = (manifest, show) =>
  * @param {Manifest} manifest @param {Position} from @param {1 | -1} direction */
 export function neighbour(manifest, from, direction) {
   const all = positionsOf(manifest, from.show);
-  // From a detour, either direction returns to the slide that it replaced.
-  if (all[from.index].slide !== from.slide) return all[from.index];
   const ahead = direction > 0 ? all.slice(from.index + 1) : all.slice(0, from.index).toReversed();
   if (from.slide.optional && (direction > 0 ? ahead[0] : from)?.slide.continues) return ahead[0];
   const { optional, phase, question } = from.slide;

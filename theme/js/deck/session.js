@@ -1,6 +1,5 @@
 // A presentation as one window sees it: the latest state, and the commands that change it.
 /** @import { Driver, LabChanges, Manifest, State } from './types.js' */
-import { detourSlide } from './detour.js';
 import { locate, neighbour } from './position.js';
 import { advance, printedEnd } from './timing.js';
 
@@ -26,8 +25,7 @@ export class Session {
   }
 
   get position() {
-    const position = locate(this.manifest, this.state);
-    return this.state.detour ? { ...position, slide: detourSlide(this.manifest, this.state.detour) } : position;
+    return locate(this.manifest, this.state);
   }
 
   get clock() {

@@ -126,14 +126,9 @@ export interface Room {
   score?: { hits: number; answers: number };
 }
 
-/** A slide that the room generated, for a question or lab that the deck leaves out. */
-export type Detour = Pick<Slide, 'id' | 'kind' | 'title' | 'minutes' | 'design' | 'question'>;
-
 export interface State {
   show: string | null;
   slide: string | null;
-  /** Shown instead of `slide`. */
-  detour?: Detour;
   clock: Clock | null;
   /** When the show left its first slide, in epoch milliseconds. */
   began: number | null;

@@ -24,26 +24,6 @@ impl<'a> Live<'a> {
         Live(section)
     }
 
-    /// Question IDs with a description of their disagreement, largest first.
-    pub fn order(&self) -> Vec<(&str, String)> {
-        self.0
-            .asked
-            .iter()
-            .map(|asked| (asked.question.id.as_str(), asked.describe_disagreement()))
-            .collect()
-    }
-
-    /// One question as an HTML fragment.
-    pub fn question(&self, id: &str) -> Option<String> {
-        let asked = self.0.asked.iter().find(|asked| asked.question.id == id)?;
-        let mut html = String::new();
-        match asked.sample() {
-            Some((figure, note)) => page::question(&mut html, asked, &[figure], &note),
-            None => page::question(&mut html, asked, &asked.figures(), ""),
-        }
-        Some(html)
-    }
-
     /// The complete page, as `cargo learn board` writes it.
     pub fn page(self, names: bool) -> String {
         let reveal = self.0.asked.iter().any(|asked| asked.truth.is_some());

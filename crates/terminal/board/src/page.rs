@@ -144,7 +144,7 @@ fn design(out: &mut String, section: &Section) {
     );
     let _ = writeln!(out, "<p class=\"how\">{}.</p>", sheets(section));
     for asked in &section.asked {
-        question(out, asked, &asked.figures(), "");
+        question(out, asked);
     }
     if !section.verdicts.is_empty() {
         out.push_str("<section class=\"verdicts\">\n<h3>Verdicts</h3>\n");
@@ -157,8 +157,8 @@ fn design(out: &mut String, section: &Section) {
     out.push_str("</section>\n");
 }
 
-/// Renders a question's figures, table and reasons. The note says what the figures omit.
-pub(crate) fn question(out: &mut String, asked: &Responses, figures: &[Intervals], note: &str) {
+/// Renders a question's figures, table and reasons.
+fn question(out: &mut String, asked: &Responses) {
     let q = asked.question;
     let axis = match q.axis {
         Axis::Cost => "cost",
@@ -169,14 +169,14 @@ pub(crate) fn question(out: &mut String, asked: &Responses, figures: &[Intervals
         out,
         "<section class=\"question\">\n<p class=\"kicker\"><span class=\"axis {axis}\">{}</span> {}</p>\n<h3>{} <span class=\"unit\">({})</span></h3>",
         q.axis.words(),
-        html(&(asked.describe_disagreement() + note)),
+        html(&asked.describe_disagreement()),
         html(&q.text),
         html(&q.unit)
     );
     if let Some(revealed) = asked.revealed() {
         let _ = writeln!(out, "<p class=\"truth\">{}</p>", html(&revealed));
     }
-    for figure in figures {
+    for figure in asked.figures() {
         let _ = write!(
             out,
             "<figure class=\"drawing\">\n<div class=\"wide\">{}</div>\n<div class=\"narrow\">{}</div>\n</figure>\n",

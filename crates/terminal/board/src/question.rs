@@ -171,20 +171,6 @@ impl Responses<'_> {
         chunks.map(|(i, rows)| self.figure(i, rows).range(low, high)).collect()
     }
 
-    /// If there are more than two figures, too many to project, returns an evenly spaced sample that includes both
-    /// extremes, with a caption.
-    pub(crate) fn sample(&self) -> Option<(Intervals, String)> {
-        let all = self.intervals.len();
-        (all > 2 * ROWS).then(|| {
-            let row = |i: usize| self.intervals[i * (all - 1) / (ROWS - 1)].clone();
-            let figure = self.figure(0, &(0..ROWS).map(row).collect::<Vec<_>>());
-            (
-                figure,
-                format!(". Showing an evenly spaced sample of {ROWS} of the {all} intervals"),
-            )
-        })
-    }
-
     fn figure(&self, place: usize, rows: &[(String, Interval)]) -> Intervals {
         let title = format!("Intervals for {}", self.question.id);
         let revealed = if self.truth.is_some() {
