@@ -161,12 +161,12 @@ fn a_part_is_renamed_and_removed_wherever_it_is_named() {
 #[test]
 fn editing_preserves_alternative_list_syntax() {
     let rename = json!({"rename": {"path": ["component", "east"], "to": "e1"}});
-    for asks in [
-        "asks = { any = [\"east\", \"west\"] }",
-        "asks.any = [\"east\", \"west\"]",
-        "asks = [{ any = [\n\"east\", # near\n\"west\"] }]",
+    for calls in [
+        "calls = { any = [\"east\", \"west\"] }",
+        "calls.any = [\"east\", \"west\"]",
+        "calls = [{ any = [\n\"east\", # near\n\"west\"] }]",
     ] {
-        let text = format!("[part.web]\n{asks}\n[part.east]\n[part.west]\n");
+        let text = format!("[component.web]\n{calls}\n[component.east]\n[component.west]\n");
         let shown = |text: &str| {
             fields(text)
                 .into_iter()
@@ -178,14 +178,14 @@ fn editing_preserves_alternative_list_syntax() {
         let renamed = changed(&text, rename.clone());
         assert_eq!(
             (shown(&renamed), renamed.contains("# near")),
-            (json!("e1 or west"), asks.contains('#'))
+            (json!("e1 or west"), calls.contains('#'))
         );
         assert_eq!(
             shown(&changed(&text, json!({"remove": {"path": ["component", "east"]}}))),
             "west"
         );
     }
-    assert!(look("[part.east]\n[call.web.e1]\ntries = 2", rename)["error"].is_string());
+    assert!(look("[component.east]\n[call.web.e1]\nattempts = 2", rename)["error"].is_string());
 }
 
 #[test]
@@ -230,16 +230,16 @@ fn a_name_is_text_in_the_picture() {
 /// The final result from two workers that alternate runs.
 fn judged(request: &Value) -> Value {
     let mut executor = [Page::default(), Page::default()];
-    let mut said = executor.each_mut().map(|page| ask(page, request.clone()));
-    while let Some(due @ 1..) = said[0]["due"].as_u64() {
+    let mut responses = executor.each_mut().map(|page| ask(page, request.clone()));
+    while let Some(due @ 1..) = responses[0]["due"].as_u64() {
         let run = |case: u64| ask(&mut executor[case as usize % 2], json!({"run": {"case": case}}))["result"].take();
         let results: Vec<Value> = (0..due).map(run).collect();
-        said = executor
+        responses = executor
             .each_mut()
             .map(|page| ask(page, json!({"take": {"results": results}})));
     }
-    assert_eq!(said[0], said[1]);
-    said[0]["answer"].take()
+    assert_eq!(responses[0], responses[1]);
+    responses[0]["answer"].take()
 }
 
 #[test]
@@ -249,25 +249,28 @@ fn page_workers_match_the_terminal() {
     let effort = Effort::of(&system, 3).times(0.02);
     let mut request = json!({"judge": {"text": CHECKOUT, "seed": 3, "width": 480, "effort": 0.02}});
     let answer = Report::of(&system, effort);
-    let told = judged(&request);
+    let response = judged(&request);
     assert_eq!(
-        told["sections"],
+        response["sections"],
         json!([&answer.sections()[..], &[answer.crossovers()]].concat())
     );
-    assert_eq!(list(&told["faults"]).len(), 3);
+    assert_eq!(list(&response["faults"]).len(), 3);
     let review = system_analyser::Review::of(&system, effort, system_analyser::Depth::Full, |_| {}, |_| {});
-    assert_eq!(told["markdown"], review.markdown());
+    assert_eq!(response["markdown"], review.markdown());
 
     let other = set(CHECKOUT, "component.web.replicas", "9");
     let (rows, ahead) = against(&system, &read(&other).unwrap(), effort).unwrap();
     request["judge"]["against"] = other.into();
-    let told = judged(&request);
-    assert_eq!((&told["rows"], &told["sections"]), (&json!(rows), &json!([ahead])));
+    let response = judged(&request);
+    assert_eq!(
+        (&response["rows"], &response["sections"]),
+        (&json!(rows), &json!([ahead]))
+    );
 }
 
 #[test]
 fn the_timeline_shows_a_frozen_components_backlog() {
-    let components = "[part.web]\nmachines = 2\ntakes = { mean = \"10 ms\" }\n[fault.f]\ncomponent = \"web\"\nkind = \"frozen\"\nlasts = \"5 s\"";
+    let components = "[component.web]\nreplicas = 2\nlatency = { mean = \"10 ms\" }\n[fault.f]\ncomponent = \"web\"\nkind = \"frozen\"\nduration = \"5 s\"";
     let system = super::system("99 % within 1 s", 1_000.0, components);
     // Simulated at one-tenth scale.
     let timeline =

@@ -28,7 +28,7 @@ fn a_route_overrides_only_what_it_names() {
     };
     let call = &system.calls[calls[0]];
     assert_eq!(
-        (call.route, call.times, call.attempts, call.timeout),
+        (call.route, call.count, call.attempts, call.timeout),
         (Some(0), 6.0, 3.0, 1.0)
     );
     assert_eq!(call.pool, system.calls[1].pool);
@@ -226,7 +226,7 @@ fn a_default_is_listed_only_if_some_route_uses_it() {
     for (b, expected) in [
         ("", true),
         ("call.web.db.count = 2", true),
-        ("call.web.db.time_out = '2 s'", false),
+        ("call.web.db.timeout = '2 s'", false),
         ("entry = 'db'", false),
     ] {
         let system = with("", &format!("{routes}{b}")).unwrap();
