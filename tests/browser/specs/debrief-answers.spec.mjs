@@ -92,8 +92,8 @@ test('a folded section opens for a link into it, and all of them open while prin
   await page.goto('designs/08-coast-to-coast-failover/debrief.html');
   await expect(folded.nth(1)).toBeAttached();
   await expect(open).toHaveCount(0);
-  await page.evaluate(() => location.assign('#two-stopwatches'));
-  await expect(page.locator('.more #two-stopwatches')).toBeVisible();
+  await page.evaluate(() => location.assign('#two-independent-timers'));
+  await expect(page.locator('.more #two-independent-timers')).toBeVisible();
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await expect(folded).toHaveCount(0);
   await page.evaluate(() => dispatchEvent(new Event('afterprint')));

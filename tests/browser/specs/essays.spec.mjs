@@ -84,14 +84,14 @@ test('nothing shows before the gate is decided, a fragment cannot open it, and a
   const { page } = learner;
   /** @type {Promise<import('@playwright/test').Route>} */
   const heldScript = new Promise(hold => page.route('**/bundles/debrief-*.js', hold));
-  await page.goto(`${ESSAY}?gate#two-stopwatches`, { waitUntil: 'commit' });
+  await page.goto(`${ESSAY}?gate#two-independent-timers`, { waitUntil: 'commit' });
   await page.locator('.reading-path').waitFor();
   await expect(page).toHaveTitle('Debrief');
   await expect(page.locator('h1')).toBeHidden();
   await expect(page.locator('.gate h2').first()).toBeHidden();
   await (await heldScript).continue();
   await expectShut(page);
-  await page.evaluate(() => (location.hash = 'elected-is-not-alone'));
+  await page.evaluate(() => (location.hash = 'what-to-check-at-work'));
   await expectShut(page);
 
   const other = await page.context().newPage();

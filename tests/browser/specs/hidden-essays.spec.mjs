@@ -176,8 +176,8 @@ test('the teaching notes’ links open their race or figure, without a gate', as
 test('the teaching notes’ links to an essay’s sections have no gate', async ({ page }) => {
   await page.goto('designs/04-retry-storm/facilitate.html');
   await page.getByRole('link', { name: 'the lab supports them' }).click();
-  await expect(page).toHaveURL(/debrief\.html#the-brake-that-looks-best$/);
-  await expect(page.locator('#the-brake-that-looks-best')).toBeVisible();
+  await expect(page).toHaveURL(/debrief\.html#circuit-breakers$/);
+  await expect(page.locator('#circuit-breakers')).toBeVisible();
 });
 
 test('marking a link for the gate keeps the rest of it', async ({ page }) => {

@@ -26,7 +26,7 @@ async function paste(page) {
 }
 
 for (const [path, button, link] of [
-  [LIST, 'Copy the list', `${SITE}blocks/estimation-and-cost.html#the-bill`],
+  [LIST, 'Copy the list', `${SITE}blocks/estimation-and-cost.html#total-cost-of-ownership`],
   ['designs/04-retry-storm/debrief.html', 'Copy these questions', `${SITE}designs/04-retry-storm/debrief.html`],
 ]) {
   test(`“${button}” gives rich text with absolute links, and Markdown`, async ({ learner, page, context }) => {

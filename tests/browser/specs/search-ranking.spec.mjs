@@ -142,10 +142,10 @@ test('a page whose text is a spoiler is found by its name, and shows nothing mor
 test('a formula, an abbreviation, a term in a question and a product are found', () => {
   for (const [query, url] of [
     ['2f+1', 'glossary.html#majority'],
-    ['n/2 + 1', 'blocks/replication-and-failover.html#majorities'],
+    ['n/2 + 1', 'blocks/replication-and-failover.html#leader-election-majorities-and-consensus'],
     ['ELR', 'glossary.html#eligible-leader-replicas'],
     ['ELR', 'designs/10-replicated-log/debrief.html#remember-who-else-has-it'],
-    ['kafka consumer lag', 'blocks/queues-and-logs.html#ordering'],
+    ['kafka consumer lag', 'blocks/queues-and-logs.html#message-ordering-with-multiple-consumers'],
     ['kafka consumer lag', 'glossary.html#consumer-lag'],
     ['postgres failover data loss', 'products.html#postgresql'],
   ]) {
@@ -220,13 +220,13 @@ test('a question finds its section in the top three, with one result for each pr
   // These questions are model-written and model-labelled.
   for (const [question, section] of [
     ['what’s a saga?', 'transactions-and-idempotency.html#sagas'],
-    ['deleted rows reappear in Cassandra', 'quorums-and-consistency.html#tombstones'],
+    ['deleted rows reappear in Cassandra', 'quorums-and-consistency.html#tombstones-why-deleted-data-comes-back'],
     ['rename a column without downtime', 'schema-changes.html#expand-and-contract'],
     ['liveness probe restarts pods under load', 'control-planes.html#probes'],
-    ['the same card got charged twice after a request timed out', 'transactions-and-idempotency.html#keys'],
-    ['Kafka vs SQS', 'queues-and-logs.html#choosing'],
-    ['Hystrix thread pools', 'queues-and-tails.html#how-busy-and-how-many-inside'],
-    ['Kleinrock M/M/1 denominator', 'queues-and-tails.html#how-long-one-waits'], // the text follows a figure
+    ['the same card got charged twice after a request timed out', 'transactions-and-idempotency.html#idempotency-keys'],
+    ['Kafka vs SQS', 'queues-and-logs.html#choosing-a-queue-or-a-log-sqs-rabbitmq-or-kafka'],
+    ['Hystrix thread pools', 'queues-and-tails.html#littles-law-and-concurrency'],
+    ['Kleinrock M/M/1 denominator', 'queues-and-tails.html#utilisation-and-latency'], // the text follows a figure
   ]) {
     const urls = urlsFor(question);
     const inPrimer = urls.filter(url => url.includes(section.split('#')[0]));
@@ -238,7 +238,7 @@ test('a question finds its section in the top three, with one result for each pr
 test('a primer is shown by a section that explains, and not by its overview', () => {
   const top = urlsFor('what do replicas cost in latency and availability').slice(0, 5);
   expect(top.filter(url => url.startsWith('blocks/')).length).toBeGreaterThan(2);
-  expect(top.filter(url => /#(questions|the-tradeoff)$/.test(url))).toEqual([]);
+  expect(top.filter(url => /#(two-questions|the-tradeoff)$/.test(url))).toEqual([]);
 });
 
 test('a question in capitals finds the same', () => {
@@ -251,7 +251,7 @@ test('joined, hyphenated and spaced spellings find the same entry', () => {
   for (const [spaced, anchor] of [
     ['roll back', 'rollback'],
     ['tomb stone', 'tombstone'],
-    ['time outs', 'time-out'],
+    ['time outs', 'timeout'],
     ['split brain', 'split-brain'],
     ['health checks', 'health-check'],
     ['head of line', 'head-of-line-blocking'],

@@ -5,8 +5,8 @@ import { expect, test } from '../test.mjs';
 const ROW = 'tr:has(:target)';
 
 test('a setting links to the row that discusses it', async ({ learner, page }) => {
-  await page.goto('products.html#settings');
-  await expect(page.locator('#settings + p')).toContainText('Those links give away the designs');
+  await page.goto('products.html#index-of-settings-and-defaults');
+  await expect(page.locator('#index-of-settings-and-defaults + p')).toContainText('Those links give away the designs');
   await expect(page.locator('.settings-index dt:not(:has(> a[href*="debrief.html#setting-"]))')).toHaveCount(0);
   await learner.press('retryThrottling', 'link');
   await expect(page.locator(ROW)).toContainText('gRPC: retryThrottling');
@@ -14,7 +14,7 @@ test('a setting links to the row that discusses it', async ({ learner, page }) =
 });
 
 test('a locked debrief stays locked, and then opens at the row', async ({ page }) => {
-  await page.goto('products.html#settings');
+  await page.goto('products.html#index-of-settings-and-defaults');
   await page.getByRole('link', { name: 'AZMode' }).click();
   await expect(page.locator('.gate.is-guarded')).toBeVisible();
   await expect(page.locator(ROW)).toBeHidden();

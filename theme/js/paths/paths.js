@@ -41,7 +41,14 @@ const ONE_HOUR = [
       endsBefore: '.debate + *',
     },
   ],
-  [{ href: `${RETRIES}/debrief.html`, title: 'Read the debrief', minutes: 10, endsBefore: '#going-deeper' }],
+  [
+    {
+      href: `${RETRIES}/debrief.html`,
+      title: 'Read the debrief',
+      minutes: 10,
+      endsBefore: '#answers-and-further-detail',
+    },
+  ],
 ];
 
 /** @type {Path[]} */

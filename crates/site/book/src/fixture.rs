@@ -158,11 +158,7 @@ pub(crate) fn form() -> Form {
         ],
         map: ["hedge_after", "storm", "p90_wait"].map(Into::into),
         result: ["p90_wait", "times"].map(Into::into),
-        scenarios: vec![LabScenario {
-            key: "a-storm".into(),
-            name: "a storm".into(),
-            knobs: vec!["storm=5".into()],
-        }],
+        scenarios: vec![LabScenario { key: "a-storm".into(), name: "a storm".into(), knobs: vec!["storm=5".into()] }],
     }
 }
 

@@ -44,7 +44,8 @@ pub(crate) fn write(folder: &Path) {
                 })
             })
             .collect();
-        manifest["designs"][&entry.folder] = json!({ "number": number, "title": "", "class": [], "questions": questions });
+        manifest["designs"][&entry.folder] =
+            json!({ "number": number, "title": "", "class": [], "questions": questions });
         manifest["shows"]
             .as_array_mut()
             .unwrap()

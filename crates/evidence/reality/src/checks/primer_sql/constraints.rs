@@ -9,8 +9,8 @@ use anyhow::{Result, bail};
 #[ignore = "slow: starts PostgreSQL"]
 fn constraints_move_without_a_blocking_scan_or_a_stale_unique_key() -> Result<()> {
     with_postgresql("constraints", || {
-        let [table, add_new, drop_old] = &examples("schema-changes", "constraints")?[..] else {
-            bail!("schema-changes.md#constraints should have three SQL examples");
+        let [table, add_new, drop_old] = &examples("schema-changes", "Moving the constraints")?[..] else {
+            bail!("schema-changes.md#moving-the-constraints should have three SQL examples");
         };
         let database = Database::start("constraints", &[])?;
         run_script(&database, &table.script)?;

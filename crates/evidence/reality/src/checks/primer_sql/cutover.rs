@@ -145,7 +145,7 @@ impl Cutover {
         let settings = ["wal_level=logical", "wal_retrieve_retry_interval=20ms"];
         let old = Database::start(&format!("{name}-old"), &settings)?;
         let new = Database::start(&format!("{name}-new"), &settings)?;
-        let scripts: Vec<_> = examples("schema-changes", "cutover")?
+        let scripts: Vec<_> = examples("schema-changes", "Switching databases in PostgreSQL")?
             .iter()
             .map(|example| with_hosts(&example.script, &old, &new))
             .collect();
@@ -169,7 +169,7 @@ impl Cutover {
             ],
         ) = <[String; 15]>::try_from(scripts)
         else {
-            bail!("schema-changes.md#cutover should have 15 SQL examples");
+            bail!("schema-changes.md#switching-databases-in-postgresql should have 15 SQL examples");
         };
         Ok(Cutover {
             old,

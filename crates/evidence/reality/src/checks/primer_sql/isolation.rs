@@ -11,10 +11,10 @@ const LEVELS: [&str; 3] = ["Read Committed", "Repeatable Read", "Serializable"];
 #[ignore = "slow: starts PostgreSQL"]
 fn postgresql_gives_the_results_in_the_primer() -> Result<()> {
     with_postgresql("transaction isolation", || {
-        let tables = &examples(PRIMER, "levels")?[0].script;
+        let tables = &examples(PRIMER, "Three levels")?[0].script;
         let database = Database::start("isolation", &[])?;
         let mut observer = database.connect()?;
-        let sections = [examples(PRIMER, "lost-updates")?, examples(PRIMER, "write-skew")?];
+        let sections = [examples(PRIMER, "Lost updates")?, examples(PRIMER, "Write skew")?];
         for example in sections.iter().flatten() {
             let script = &example.script;
             let mut observed = Vec::new();

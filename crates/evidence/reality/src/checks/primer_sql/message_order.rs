@@ -9,8 +9,9 @@ use anyhow::{Result, bail};
 #[ignore = "slow: starts PostgreSQL"]
 fn only_a_single_upsert_keeps_the_newest_version() -> Result<()> {
     with_postgresql("message order", || {
-        let [two_statements, upsert] = &examples("queues-and-logs", "ordering")?[..] else {
-            bail!("queues-and-logs.md#ordering should have two SQL examples");
+        let [two_statements, upsert] = &examples("queues-and-logs", "Message ordering with multiple consumers")?[..]
+        else {
+            bail!("queues-and-logs.md#message-ordering-with-multiple-consumers should have two SQL examples");
         };
         let database = Database::start("message-order", &[])?;
         let mut sessions = Sessions::connect([&database; 3])?;

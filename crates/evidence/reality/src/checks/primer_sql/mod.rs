@@ -45,19 +45,19 @@ impl Example {
 }
 
 /// The examples in one section of a primer. There is at least one.
-fn examples(primer: &str, anchor: &str) -> Result<Vec<Example>> {
+fn examples(primer: &str, heading: &str) -> Result<Vec<Example>> {
     let page = fs::read_to_string(format!("{PRIMERS}/{primer}.md"))?.replace("\r\n", "\n");
     let section = page
         .split("\n## ")
-        .find(|section| section.contains(&format!("{{#{anchor}}}")))
-        .with_context(|| format!("{primer}.md has no section #{anchor}"))?;
+        .find(|section| section.lines().next() == Some(heading))
+        .with_context(|| format!("{primer}.md has no section “{heading}”"))?;
     let examples: Vec<_> = section
         .split("```text\n")
         .skip(1)
         .filter_map(|rest| rest.split_once("```"))
         .map(|(script, text_below)| Example { script: script.into(), text_below: text_below.into() })
         .collect();
-    ensure!(!examples.is_empty(), "{primer}.md#{anchor} has no SQL examples");
+    ensure!(!examples.is_empty(), "“{heading}” in {primer}.md has no SQL examples");
     Ok(examples)
 }
 

@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 #[ignore = "slow: starts PostgreSQL"]
 fn each_recovery_target_gives_the_orders_in_the_primer() -> Result<()> {
     with_postgresql("point-in-time recovery", || {
-        let example = &examples("backups-and-restoring", "point-in-time")?[0];
+        let example = &examples("backups-and-restoring", "Point-in-time recovery")?[0];
         let mut production = Database::start_archiving("production")?;
         let mut session = production.connect()?;
         let (mut backups, mut target_time) = (Vec::new(), None);
