@@ -142,7 +142,8 @@ class Reader {
       lines.push(
         `Written before release 0.6.0: ${Merge.listOf(this.oldClaims)}. Their text and recorded progress are kept, ` +
           'but they no longer compile, here or in a terminal. Before you run or submit one, press “Reset” in its step, and ' +
-          'copy your settings or policy from “Other versions” into the starter, without the three-part claim.',
+          'copy your settings or policy from “Other versions” into the starter, without the three-part claim. ' +
+          'If the step then asks for a claim, commit one to keep its points.',
       );
     }
     if (this.remaining.size) {

@@ -9,7 +9,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 
 /// Defaults for the pager's environment: quit if the text fits, keep its colours, leave it on the screen afterwards,
 /// and read it as UTF-8 in any locale.
-const SETTINGS: [(&str, &str); 3] = [("LESS", "FRX"), ("LV", "-c"), ("LESSCHARSET", "utf-8")];
+const SETTINGS: [(&str, &str); 2] = [("LESS", "FRX"), ("LESSCHARSET", "utf-8")];
 /// A shell exits with 128 plus the number of the signal that ended its command.
 const SIGNAL_EXIT_CODES: RangeInclusive<i32> = 129..=255;
 
@@ -19,10 +19,11 @@ static WAS_INTERRUPTED: AtomicBool = AtomicBool::new(false);
 pub(crate) fn show(term: &Term, format: impl Fn(&Term) -> String) {
     // A terminal without escape sequences cannot run a pager.
     if term.escapes
-        && let Some(pager) = chosen()
+        && let Some((pager, is_less)) = chosen()
     {
-        // Many pagers, including `less` before version 581, garble hyperlinks.
-        let text = format(&Term { escapes: false, ..*term });
+        // Many pagers, including `less` before version 581, garble hyperlinks. Some, such as `more` on macOS, also
+        // print a style as `ESC[1m`.
+        let text = format(&Term { escapes: false, colour: term.colour && is_less, ..*term });
         if run(pager, &text).unwrap_or(false) {
             return;
         }
@@ -30,20 +31,20 @@ pub(crate) fn show(term: &Term, format: impl Fn(&Term) -> String) {
     say(&format(term));
 }
 
-/// The pager in `PAGER`, or else `less`. Returns `None` if the user has turned paging off.
-fn chosen() -> Option<Command> {
-    let mut pager = match env::var("PAGER").as_deref().map(str::trim) {
+/// The pager in `PAGER`, or else `less`, and whether it is `less`. Returns `None` if the user has turned paging off.
+fn chosen() -> Option<(Command, bool)> {
+    let (mut pager, is_less) = match env::var("PAGER").as_deref().map(str::trim) {
         Ok("" | "cat") => return None,
-        Ok(line) => shell(line),
         // A shell would print an error where `less` isn't installed, as on most Windows machines.
-        Err(_) => Command::new("less"),
+        Ok("less") | Err(_) => (Command::new("less"), true),
+        Ok(line) => (shell(line), line.starts_with("less ")),
     };
     pager.envs(SETTINGS.into_iter().filter(|(name, _)| env::var_os(name).is_none()));
     if let Ok(options) = env::var("LESS") {
         // Without -R, `less` shows a style as `ESC[1m`.
         pager.env("LESS", format!("-R {options}"));
     }
-    Some(pager)
+    Some((pager, is_less))
 }
 
 #[cfg(not(windows))]

@@ -76,7 +76,7 @@ export function queueDrawing(data, { from, until }) {
         time,
         width,
       ),
-    swatch: (look, x, y) => path(shape(look === 'retry', x, y, 10), look),
+    swatch: (look, x, y) => path(shape(look === 'retry', x, y, 10), look === 'gone' ? 'timed-out' : look),
     strip(liveRun, time, width) {
       const run = queueOf(liveRun);
       const xOf = (/** @type {number} */ at) => ((at - from) / (until - from)) * width;

@@ -104,11 +104,17 @@ fn a_broken_step_that_was_not_set_costs_nothing_when_compiling() {
 fn a_claim_that_came_with_its_step_counts_without_the_step() {
     let progress = "schema = 1\n[steps.'01-photo-store/choose']\nsolved = '2026-03-04T05:06:07Z'\n";
     let with_claim = |text: String| answer(CHOOSE, &(text + "fn reverses_when() {}\n"));
+    let later_pass = || {
+        file(
+            ".learn/progress.toml",
+            format!("{progress}solved_without_claim = true\n"),
+        )
+    };
     let class = moodle_class(&[
         vec![export(&[solved(CHOOSE), file(".learn/progress.toml", progress)])],
-        vec![export(&[with_claim(solution(CHOOSE))])],
+        vec![export(&[with_claim(solution(CHOOSE)), later_pass()])],
         vec![export(&[with_claim("fn".into())])],
-        vec![export(&[solved(CHOOSE)])],
+        vec![export(&[solved(CHOOSE), later_pass()])],
     ]);
     class.grade_only(&["in", "--steps=01/choose/claim"], 0);
     assert_eq!(class.points(), ["3", "3", "0", "0"]);

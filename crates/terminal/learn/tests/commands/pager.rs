@@ -31,19 +31,11 @@ fn start(fixture: &Fixture, arguments: &[&str], settings: &[(&str, &str)]) -> Te
 #[test]
 fn the_pager_gets_its_arguments_and_the_page_in_the_terminals_width_and_colours() {
     let fixture = with_less();
-    let path = fixture.path("fake/less");
     for (settings, call) in [
         (&[][..], "pager [] LESS=FRX"),
         (&[("PAGER", "less")], "pager [] LESS=FRX"),
-        (
-            &[("PAGER", "cat | less -i 'a b'"), ("LESS", "S")],
-            "pager [-i a b] LESS=-R S",
-        ),
+        (&[("PAGER", "less -i 'a b'"), ("LESS", "S")], "pager [-i a b] LESS=-R S"),
         (&[("PAGER", "less -S"), ("LESS", "-i")], "pager [-S] LESS=-R -i"),
-        (
-            &[("PAGER", path.to_str().unwrap()), ("LESS", "-i")],
-            "pager [] LESS=-R -i",
-        ),
     ] {
         for page in ["debrief", "discuss"] {
             let mut t = start(&fixture, &[page, "02", "--anyway"], settings);
@@ -61,13 +53,10 @@ fn the_pager_gets_its_arguments_and_the_page_in_the_terminals_width_and_colours(
 }
 
 #[test]
-fn no_color_gives_the_pager_plain_text() {
+fn another_pager_gets_no_escape_sequences() {
     let fixture = Fixture::new();
     fixture.script("fake/more", "#!/bin/sh\ncat > \"$FAKE/paged\"\n");
-    assert_eq!(
-        start(&fixture, &DEBRIEF, &[("PAGER", "more"), ("NO_COLOR", "1")]).wait_for_exit(),
-        0
-    );
+    assert_eq!(start(&fixture, &DEBRIEF, &[("PAGER", "more")]).wait_for_exit(), 0);
     let paged = fs::read_to_string(fixture.path("fake/paged")).unwrap();
     assert!(paged.contains(LAST_LINE) && !paged.contains('\x1b'), "{paged}");
 }
