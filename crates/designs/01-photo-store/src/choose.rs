@@ -106,7 +106,7 @@ pub fn album_in_the_bad_hour() -> Scenario {
 
 /// Measures the claim: the photo site's p99 read latency when a second machine fails during the bad hour.
 #[track_caller]
-pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasurement {
+pub fn claim(answer: fn() -> Configuration) -> ClaimMeasurement {
     photos(
         "photos two down",
         "in the photo site's bad hour with two machines down",

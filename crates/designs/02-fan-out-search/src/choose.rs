@@ -74,7 +74,7 @@ pub fn archive() -> Scenario {
 
 /// Measures the claim: the p99 latency of web search when 5% of requests take the same time on either replica.
 #[track_caller]
-pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasurement {
+pub fn claim(answer: fn() -> Configuration) -> ClaimMeasurement {
     let description = "for web search with partly correlated replicas";
     scenario("correlated", description, "shared_cause=5", &[500, 5_500], |plan| {
         candidate(plan.web_search, false)

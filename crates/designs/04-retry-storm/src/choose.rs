@@ -92,7 +92,7 @@ pub fn batch() -> Scenario {
 
 /// Measures the claim: the checkout's success rate during 15 s at half capacity.
 #[track_caller]
-pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasurement {
+pub fn claim(answer: fn() -> Configuration) -> ClaimMeasurement {
     let knobs = "stall_lasts=15 capacity_left=50 patience=5 run_lasts=30";
     scenario(CHECKOUT, "for the checkout during the slowdown", knobs, (10, 25))
         .run(answer)

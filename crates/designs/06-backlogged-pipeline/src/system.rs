@@ -42,7 +42,7 @@ pub struct System {
     pub fault_start: Time,
     /// How long the workers are down.
     pub outage: Time,
-    /// The factor by which the arrival rate rises for the duration of [`SPIKE_DURATION`].
+    /// The factor by which the arrival rate rises for [`SPIKE_DURATION`].
     pub spike: f64,
     /// The number of extra notifications that are enqueued in one burst.
     pub burst: u32,

@@ -123,7 +123,7 @@ pub fn history_after_recovery() -> Scenario {
 
 /// Measures the claim: the baskets' stale reads when a page reads immediately after the write succeeds.
 #[track_caller]
-pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasurement {
+pub fn claim(answer: fn() -> Configuration) -> ClaimMeasurement {
     scenario(Service::Basket, "for baskets that are read immediately", "read_after=0")
         .run(answer)
         .measure(&STALE_READS)

@@ -99,7 +99,7 @@ pub fn chat_with_a_stale_replica() -> Scenario {
 
 /// Measures the claim: the chat's stranded writes when only the East's outbound traffic is dropped, for 90 s.
 #[track_caller]
-pub fn claim<C: Into<Configuration> + 'static>(answer: fn() -> C) -> ClaimMeasurement {
+pub fn claim(answer: fn() -> Configuration) -> ClaimMeasurement {
     chat(
         "one way",
         "for the chat, with a one-way partition",

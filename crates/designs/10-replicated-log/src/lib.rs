@@ -9,7 +9,7 @@
 //! | `misconceptions`, `settings`, `trial::feedback`, `trial::example` | How a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The numbers in the text |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod choose;

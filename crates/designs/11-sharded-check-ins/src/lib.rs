@@ -8,7 +8,7 @@
 //! | [`trial`], `misconceptions`, `settings` | How the choose step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;

@@ -8,7 +8,7 @@
 //! | [`trial`], `invariants`, `misconceptions`, `trial::example` | How the operate step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`] | The worksheet's answers, and the published numbers that the ledger recomputes |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;

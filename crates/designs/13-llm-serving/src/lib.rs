@@ -10,7 +10,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `experiments` | The numbers in the text and in the ledger |
 //! | `sampling` | The runs that the essay's figures replay |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;

@@ -12,7 +12,7 @@
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`formulas`], [`facts`] | Closed forms, and the numbers in the text |
 //! | `recording` | The runs that the essay's figures replay |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;

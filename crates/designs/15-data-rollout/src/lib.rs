@@ -9,7 +9,7 @@
 //! | `trial::invariants` | The safety rules that are checked with made-up rollouts |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;

@@ -9,7 +9,7 @@
 //! | [`trial`], `orders`, `probes`, `misconceptions`, `trial::example` | How an answer is measured, and how a failure is explained |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `sampling` | The numbers in the text, and the runs in its live figure |
-//! | `internal` | Unreleased items for the tests |
+//! | `internal` | Private items for the tests |
 
 pub mod attack;
 pub mod calculate;

@@ -122,7 +122,7 @@ impl Results {
 /// A card and its results.
 #[derive(Clone)]
 struct Outcome {
-    /// Both proposals, at each of the [`LOAD_FACTORS`] loads.
+    /// Both proposals, at each of the [`LOAD_FACTORS`].
     at: [[Results; 2]; 2],
     card: Card,
     against: Against,

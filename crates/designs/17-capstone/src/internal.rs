@@ -1,4 +1,4 @@
-//! Private items that the tests in `crates/designs/tests` need. They are not released, and may change at any time.
+//! Private items that the tests in `crates/designs/tests` need.
 
 use crate::attack::{self, Card};
 use crate::sizing::{Choice, Fault, Proposal};

@@ -1,5 +1,4 @@
-//! Private items that the tests in `crates/designs/tests` and the book need. They are not released, and may
-//! change at any time.
+//! Private items that the tests in `crates/designs/tests` and the book need.
 
 pub use crate::comparison::Pair;
 pub use crate::recording::record;

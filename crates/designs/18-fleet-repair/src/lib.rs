@@ -8,7 +8,7 @@
 //! | [`trial`], `misconceptions` | How the operate step measures an answer and explains a failure |
 //! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
 //! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `internal` | Unreleased items for the tests and the book |
+//! | `internal` | Private items for the tests and the book |
 
 pub mod attack;
 pub mod calculate;

@@ -125,15 +125,7 @@ fn a_share_that_there_cannot_be_is_one_clear_line() {
             did.err
         );
     }
-    assert_eq!(clone.learn(&["verify", "--texts", "--seeds", "0"]).code, 2);
-}
-
-#[test]
-fn seeds_are_another_name_for_pools() {
-    let clone = clone();
-    let did = clone.learn(&["verify", "02", "--texts", "--seeds", "3"]);
-    assert_eq!(did.code, 0, "{}{}", did.out, did.err);
-    assert!(clone.learn(&["verify", "--help"]).out.contains("seeds"));
+    assert_eq!(clone.learn(&["verify", "--texts", "--pools", "0"]).code, 2);
 }
 
 #[test]

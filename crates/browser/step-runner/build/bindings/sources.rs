@@ -158,7 +158,7 @@ pub(super) fn is_public(vis: &syn::Visibility) -> bool {
     matches!(vis, syn::Visibility::Public(_))
 }
 
-/// Hidden items are former names, which only old answers use.
+/// Hidden items are for the design's own tests, not for answers.
 pub(super) fn is_documented(vis: &syn::Visibility, attrs: &[Attribute]) -> bool {
     is_public(vis) && !has_attribute(attrs, "doc(hidden)")
 }
