@@ -1,4 +1,4 @@
-//! Reads user-edited text files, handling encodings, line endings and invisible characters.
+//! Reads user-edited text files, with a size limit, and removes invisible characters from TOML.
 
 use std::borrow::Cow;
 use std::fs::File;
@@ -30,42 +30,18 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
             LARGEST >> 20
         ));
     }
-    let utf16 = |unit: fn([u8; 2]) -> u16| {
-        let (pairs, rest) = bytes[2..].as_chunks::<2>();
-        let units: Vec<u16> = pairs.iter().map(|pair| unit(*pair)).collect();
-        let text = String::from_utf16(&units).ok().filter(|_| rest.is_empty());
-        text.ok_or_else(|| foreign("the file"))
-    };
-    let text = match bytes.as_slice() {
-        [0xff, 0xfe, ..] => utf16(u16::from_le_bytes)?,
-        [0xfe, 0xff, ..] => utf16(u16::from_be_bytes)?,
-        _ if bytes.contains(&0) => return Err(foreign("the file")),
-        _ => String::from_utf8(bytes).map_err(|e| {
-            let before = &e.as_bytes()[..e.utf8_error().valid_up_to()];
-            foreign(&format!("line {}", 1 + before.iter().filter(|b| **b == b'\n').count()))
-        })?,
-    };
-    // Classic Mac OS line endings.
-    Ok(if text.contains('\r') && !text.contains('\n') {
-        text.replace('\r', "\n")
-    } else {
-        text
-    })
-}
-
-fn foreign(what: &str) -> String {
-    format!("{what} is not UTF-8: save the file as UTF-8 in your editor")
+    text_decoder::decode(&bytes).map_err(|error| error.to_string())
 }
 
 /// Normalises Unicode spaces and removes invisible characters in TOML, except inside strings and comments.
 pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
-    let odd = |c: char| {
+    let is_unusual_blank = |c: char| {
         matches!(
             c,
             '\u{a0}' | '\u{2000}'..='\u{200f}' | '\u{202f}' | '\u{205f}' | '\u{2060}' | '\u{3000}' | '\u{feff}'
         )
     };
-    if !toml.contains(odd) {
+    if !toml.contains(is_unusual_blank) {
         return toml.into();
     }
     let mut out = String::with_capacity(toml.len());
@@ -73,13 +49,13 @@ pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
     while let Some(first) = rest.chars().next() {
         let length = match first {
             '#' => rest.find('\n').unwrap_or(rest.len()),
-            '"' | '\'' => quoted(rest, first),
+            '"' | '\'' => quoted_length(rest, first),
             _ => first.len_utf8(),
         };
         match first {
             // Zero-width characters.
             '\u{200b}'..='\u{200f}' | '\u{2060}' | '\u{feff}' => {}
-            c if odd(c) => out.push(' '),
+            c if is_unusual_blank(c) => out.push(' '),
             _ => out.push_str(&rest[..length]),
         }
         rest = &rest[length..];
@@ -88,7 +64,7 @@ pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
 }
 
 /// The length of the leading quoted string. An unterminated string extends to the end of its line.
-fn quoted(text: &str, mark: char) -> usize {
+fn quoted_length(text: &str, mark: char) -> usize {
     let three = mark.to_string().repeat(3);
     let (marks, several_lines) = if text.starts_with(&three) {
         (three.as_str(), true)
@@ -117,31 +93,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn decodes_windows_encodings() {
-        let text = "reason = \"größer\"\r\n";
-        let utf16 = |unit: fn(u16) -> [u8; 2]| {
-            "\u{feff}"
-                .encode_utf16()
-                .chain(text.encode_utf16())
-                .flat_map(unit)
-                .collect()
-        };
-        assert_eq!(decode(utf16(u16::to_le_bytes)).unwrap(), text);
-        assert_eq!(decode(utf16(u16::to_be_bytes)).unwrap(), text);
-        assert_eq!(decode(text.into()).unwrap(), text);
-        assert_eq!(decode(b"a = 1\rb = 2\r".to_vec()).unwrap(), "a = 1\nb = 2\n");
-    }
-
-    #[test]
     fn another_encoding_is_named_with_its_line() {
-        let said = decode(b"a = 1\nreason = \"gr\xf6\xdfer\"\n".to_vec()).unwrap_err();
-        assert!(said.starts_with("line 2 is not UTF-8: save"), "{said}");
-        assert!(decode(b"\xff\xfea".to_vec()).is_err(), "half a letter");
-        // UTF-16 without a byte order mark.
-        assert!(
-            decode(b"a\0=\0b\0".to_vec())
-                .unwrap_err()
-                .starts_with("the file is not UTF-8")
+        assert_eq!(
+            decode(b"a = 1\nreason = \"gr\xf6\xdfer\"\n".to_vec()).unwrap_err(),
+            "line 2 is not UTF-8 or UTF-16 text; save the file as UTF-8"
         );
     }
 
