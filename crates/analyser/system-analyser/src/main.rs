@@ -178,7 +178,7 @@ fn compare(system: &System, other: &Path, effort: Effort, depth: Depth, format: 
 }
 
 fn read(file: &Path) -> Result<System> {
-    system_analyser::read(&read_text(file)?).map_err(|mistake| at(file, &mistake))
+    system_analyser::read(&read_text(file)?).map_err(|error| at(file, &error))
 }
 
 fn read_text(file: &Path) -> Result<String> {

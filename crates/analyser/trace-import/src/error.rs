@@ -16,9 +16,9 @@ pub enum Error {
     NoEarlySpans,
     /// The file has no content.
     Empty,
-    /// The file is an archive in the named format.
-    Compressed(&'static str),
-    /// The file is not text.
+    /// The file looks like UTF-16, but has no byte order mark.
+    UnmarkedUtf16,
+    /// The file is not text. It may be compressed.
     Binary,
     /// The file is text, but not JSON.
     NotJson,
@@ -88,8 +88,8 @@ impl Error {
     pub(crate) fn reason(&self) -> String {
         match self {
             Error::Empty => "empty".into(),
-            Error::Compressed(format) => format!("compressed with {format}; decompress it first"),
-            Error::Binary => "binary, perhaps protobuf; export it as JSON".into(),
+            Error::UnmarkedUtf16 => "UTF-16 without a byte order mark; save it as UTF-8".into(),
+            Error::Binary => "compressed or binary; decompress it, or export it as JSON".into(),
             Error::NotJson => "not JSON".into(),
             Error::Description => "a system description".into(),
             Error::Syntax { line, .. } => format!("line {line} is not valid JSON"),
@@ -131,8 +131,14 @@ impl fmt::Display for Error {
                 crate::records::MAX_BYTES_WITHOUT_SPANS >> 20
             ),
             Error::Empty => write!(f, "the file is empty; {FORMATS}"),
-            Error::Compressed(format) => write!(f, "the file is compressed ({format}); decompress it first"),
-            Error::Binary => write!(f, "the file is binary, perhaps protobuf; {FORMATS}"),
+            Error::UnmarkedUtf16 => write!(
+                f,
+                "the file looks like UTF-16 without a byte order mark; save it as UTF-8"
+            ),
+            Error::Binary => write!(
+                f,
+                "the file is compressed or binary, perhaps protobuf; decompress it, or {FORMATS}"
+            ),
             Error::NotJson => write!(f, "the file is not JSON; {FORMATS}"),
             Error::Description => write!(f, "the file is already a system description, so it needs no import"),
             Error::Syntax { line, what } => write!(f, "line {line} is not valid JSON ({what}); export the file again"),

@@ -15,8 +15,8 @@
 
 mod background;
 mod calls;
+mod diagnosis;
 mod draft;
-mod encoding;
 mod error;
 mod formats;
 mod links;

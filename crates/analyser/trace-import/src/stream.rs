@@ -1,55 +1,62 @@
 //! Reads one file from chunks, and decides whether it can be used.
 
 use crate::Error;
-use crate::encoding::{Decoder, HEAD_BYTES};
+use crate::diagnosis::{self, HEAD_BYTES};
 use crate::records::Records;
 use crate::span::{Mark, Spans};
 use crate::tally::Tally;
+use text_decoder::Transcoder;
 
 /// What reading a file found, or why it must be skipped.
 pub(crate) type Outcome = Result<Tally, Error>;
 
 pub(crate) struct Stream {
     stage: Stage,
+    /// The JSON parser validates its output, so bytes that can't be decoded cost only their line.
+    transcoder: Transcoder,
     records: Records,
     before: Mark,
 }
 
 enum Stage {
-    /// The first bytes, which are too few to recognise the file by.
-    Head(Vec<u8>),
-    Text(Decoder),
+    /// The first bytes, which are too few to diagnose the file by.
+    Head,
+    Text,
     Unreadable(Error),
 }
 
 impl Stream {
     pub(crate) fn new(spans: &Spans) -> Stream {
-        Stream { stage: Stage::Head(Vec::new()), records: Records::default(), before: spans.mark() }
+        Stream {
+            stage: Stage::Head,
+            transcoder: Transcoder::default(),
+            records: Records::default(),
+            before: spans.mark(),
+        }
     }
 
     /// Fails only if a limit is exceeded.
     pub(crate) fn feed(&mut self, chunk: &[u8], spans: &mut Spans) -> Result<(), Error> {
-        match &mut self.stage {
-            Stage::Head(head) => {
-                head.extend_from_slice(chunk);
-                // Rotating a file with `copytruncate` leaves a NUL for every byte that it had. UTF-16 may start with one.
-                let nul_bytes = &mut self.records.tally.nul_bytes;
-                if *nul_bytes > 0 || head.starts_with(&[0, 0]) {
-                    *nul_bytes += head.drain(..head.iter().take_while(|byte| **byte == 0).count()).len();
-                }
-                if head.len() >= HEAD_BYTES {
-                    self.detect();
-                }
+        if let Stage::Unreadable(_) = self.stage {
+            return Ok(());
+        }
+        self.transcoder.push(chunk, &mut self.records.text);
+        if let Stage::Head = self.stage {
+            // Rotating a file with `copytruncate` leaves a NUL for every byte that it had.
+            let nul_bytes = self.records.text.iter().take_while(|byte| **byte == 0).count();
+            self.records.text.drain(..nul_bytes);
+            self.records.tally.nul_bytes += nul_bytes;
+            if self.records.text.len() >= HEAD_BYTES {
+                self.end_head();
             }
-            Stage::Text(decoder) => decoder.decode(chunk, &mut self.records.text),
-            Stage::Unreadable(_) => {}
         }
         self.read(Records::read, spans)
     }
 
     /// Fails only if a limit is exceeded. A file that must be skipped leaves no spans behind.
     pub(crate) fn end(mut self, spans: &mut Spans) -> Result<Outcome, Error> {
-        self.detect();
+        self.transcoder.finish(&mut self.records.text);
+        self.end_head();
         self.read(Records::end, spans)?;
         let outcome = match self.stage {
             Stage::Unreadable(error) => Err(error),
@@ -67,9 +74,7 @@ impl Stream {
         step: fn(&mut Records, &mut Spans) -> Result<(), Error>,
         spans: &mut Spans,
     ) -> Result<(), Error> {
-        if let Stage::Unreadable(_) = self.stage {
-            return Ok(());
-        }
+        let Stage::Text = self.stage else { return Ok(()) };
         match step(&mut self.records, spans) {
             Err(error) if self.records.lacks_early_spans() => {
                 self.stage = Stage::Unreadable(error);
@@ -79,14 +84,10 @@ impl Stream {
         }
     }
 
-    fn detect(&mut self) {
-        let Stage::Head(head) = &self.stage else { return };
-        self.stage = match Decoder::detect(head, &mut self.records.text) {
-            Ok((decoder, suspicion)) => {
-                self.records.tally.suspicion = suspicion;
-                Stage::Text(decoder)
-            }
-            Err(error) => Stage::Unreadable(error),
-        };
+    fn end_head(&mut self) {
+        if let Stage::Head = self.stage {
+            self.records.tally.suspicion = diagnosis::suspect(&self.records.text);
+            self.stage = Stage::Text;
+        }
     }
 }

@@ -255,13 +255,14 @@ fn a_note_names_the_first_few_but_the_draft_only_counts() {
 fn an_unusable_file_is_skipped_with_its_reason() {
     let (clean, mostly_broken) = (lines(otlp, 1..=2), format!("{}\nnoise\nnoise\n", otlp(3)));
     let cut_off = zipkin(3);
+    let binary = "compressed or binary; decompress it, or export it as JSON";
     let cases: [(&[u8], &str); 8] = [
         (b"", "empty"),
         (&[0; 5_000], "empty"),
         (b"Exported on Tuesday.", "not JSON"),
         (br#"{"name":"shop"}"#, "no spans"),
-        (b"\x1f\x8b\x08\0", "compressed with gzip; decompress it first"),
-        (PROTOBUF, "binary, perhaps protobuf; export it as JSON"),
+        (b"\x1f\x8b\x08\0", binary),
+        (PROTOBUF, binary),
         (&cut_off.as_bytes()[..cut_off.len() - 1], "cut off"),
         (mostly_broken.as_bytes(), "mostly unreadable"),
     ];

@@ -7,20 +7,22 @@ fn sample() -> String {
     traces(&vec![vec![root(30), call(2, "倉庫🦀", 5, 10)]; 20])
 }
 
+fn utf16(text: &str, bytes: fn(u16) -> [u8; 2]) -> Vec<u8> {
+    text.encode_utf16().flat_map(bytes).collect()
+}
+
 #[test]
 fn encodings_and_chunk_sizes_give_the_same_draft() {
     let text = sample();
     let expected = import(&text).text;
     assert!(expected.contains("[component.\"倉庫🦀\"]"), "{expected}");
     let marked = format!("\u{feff}{text}");
-    let utf16 = |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
-    let variants: [Vec<u8>; 6] = [
+    let variants: [Vec<u8>; 5] = [
         text.clone().into(),
         marked.clone().into(),
         text.replace('\n', "\r\n").into(),
         utf16(&marked, u16::to_le_bytes),
         utf16(&marked, u16::to_be_bytes),
-        utf16(&text, u16::to_le_bytes),
     ];
     for (index, bytes) in variants.iter().enumerate() {
         for chunk_bytes in [1, 7, 4_097] {
@@ -31,6 +33,35 @@ fn encodings_and_chunk_sizes_give_the_same_draft() {
             );
         }
     }
+}
+
+#[test]
+fn utf16_without_a_byte_order_mark_is_refused() {
+    for bytes in [u16::to_le_bytes, u16::to_be_bytes] {
+        for chunk_bytes in [1, usize::MAX] {
+            let error = try_import(&[&utf16(&sample(), bytes)], chunk_bytes).unwrap_err();
+            assert_eq!(
+                error.to_string(),
+                "1.json: the file looks like UTF-16 without a byte order mark; save it as UTF-8"
+            );
+        }
+    }
+}
+
+#[test]
+fn a_name_that_cannot_be_decoded_costs_its_line() {
+    let mut units = Vec::from_iter(format!("\u{feff}{}", sample()).encode_utf16());
+    let low_surrogate = units.iter().position(|unit| (0xdc00..0xe000).contains(unit));
+    units.remove(low_surrogate.unwrap());
+    let mut utf8 = sample().into_bytes();
+    utf8.remove(sample().find('🦀').unwrap());
+    for file in [units.into_iter().flat_map(u16::to_le_bytes).collect(), utf8] {
+        let draft = try_import(&[&file], 7).unwrap();
+        assert_eq!(draft.summary, "2 components and 1 route from 19 requests (38 spans)");
+        assert_eq!(draft.notes, ["Skipped 1 unreadable line: line 1 of 1.json."]);
+    }
+    let error = try_import(&[b"[\n{\"name\":\"caf\xe9\"}]"], 7).unwrap_err().to_string();
+    assert!(error.contains("line 2") && error.contains("Invalid UTF-8"), "{error}");
 }
 
 #[test]
@@ -61,7 +92,7 @@ fn refuses_what_is_not_a_trace() {
             Error::Summaries,
         ),
         (b" \n", Error::Empty),
-        (b"\x1f\x8b\x08\0", Error::Compressed("gzip")),
+        (b"\x1f\x8b\x08\0", Error::Binary),
         (b"\n\xa5\x02\n\x1c\n\x0cservice.name", Error::Binary),
         (b"[2026-01-01 10:00] INFO started", Error::NotJson),
         (b"<html>Sign in</html>", Error::NotJson),
