@@ -6,6 +6,9 @@ pub fn line(cells: &[impl AsRef<str>]) -> String {
 }
 
 /// Quotes a cell and prevents formula injection.
+///
+/// A spreadsheet may also split on semicolons and tabs, which would turn an unquoted `a;=1` into a formula. The `csv`
+/// crate quotes for only one delimiter.
 pub fn cell(text: &str) -> String {
     let text = if text.starts_with(['=', '+', '-', '@', '\t', '\r', '\n']) {
         format!("'{text}")
@@ -30,6 +33,8 @@ mod tests {
         for start in ["=", "+", "-", "@", "\t"] {
             assert!(cell(&format!("{start}1")).trim_start_matches('"').starts_with('\''));
         }
-        assert_eq!(cell("a\nb"), "\"a\nb\"");
+        for text in ["a\nb", "a;=1", "a\t=1"] {
+            assert_eq!(cell(text), format!("\"{text}\""));
+        }
     }
 }
