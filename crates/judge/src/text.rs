@@ -11,7 +11,7 @@ pub const LARGEST: usize = 1024 * 1024;
 /// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
 ///
 /// # Errors
-/// An I/O error, or `InvalidData` with advice if the file is too large or has another encoding.
+/// An I/O error, or `InvalidData` with advice if the file is too large, or has another encoding or line ending.
 pub fn read(path: &Path) -> io::Result<String> {
     let mut bytes = Vec::new();
     // Reading one extra byte detects an oversized file, even an infinite one.
@@ -30,7 +30,12 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
             LARGEST >> 20
         ));
     }
-    text_decoder::decode(&bytes).map_err(|error| error.to_string())
+    let text = text_decoder::decode(&bytes).map_err(|error| error.to_string())?;
+    // TOML and Rust would read it as one line, and report something else.
+    if text.contains('\r') && !text.contains('\n') {
+        return Err("the file has classic Mac line endings (CR); save it with LF or CRLF".into());
+    }
+    Ok(text)
 }
 
 /// Normalises Unicode spaces and removes invisible characters in TOML, except inside strings and comments.
@@ -98,6 +103,12 @@ mod tests {
             decode(b"a = 1\nreason = \"gr\xf6\xdfer\"\n".to_vec()).unwrap_err(),
             "line 2 is not UTF-8 or UTF-16 text; save the file as UTF-8"
         );
+    }
+
+    #[test]
+    fn classic_mac_line_endings_are_named() {
+        assert!(decode(b"# a\rb = 2\r".to_vec()).unwrap_err().contains("LF or CRLF"));
+        assert_eq!(decode(b"# a\r\nb = 2\r\n".to_vec()).unwrap(), "# a\r\nb = 2\r\n");
     }
 
     #[test]
