@@ -365,8 +365,8 @@ impl Assignment {
             let text = judge::text::plain_blanks(&text).into_owned();
             anyhow::Ok((workbook::worksheet::parse(&text, entry)?, text))
         };
-        let (sheet, text) = match read() {
-            Ok((sheet, text)) if sheet.answered() > 0 => (sheet, text),
+        let (worksheet, text) = match read() {
+            Ok((worksheet, text)) if worksheet.answered() > 0 => (worksheet, text),
             Ok(_) => return Ok(StepResult::new(State::NotStarted, "The worksheet is not committed.")),
             Err(error) => return Ok(StepResult::new(State::Unreadable, format!("{error:#}"))),
         };
@@ -391,7 +391,7 @@ impl Assignment {
             values,
         );
         // Plain `cargo test` records no commit, so passing its test is enough.
-        if !verdict.passed && !sheet.committed() {
+        if !verdict.passed && !worksheet.committed() {
             let why = "The worksheet is not committed, and has an unanswered question or an unexplained miss.";
             return Ok(StepResult::new(State::NotStarted, why));
         }

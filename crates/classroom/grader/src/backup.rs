@@ -51,7 +51,7 @@ struct Claim {
 }
 
 #[derive(Deserialize)]
-struct Sheet {
+struct Worksheet {
     committed: Option<String>,
     answers: BTreeMap<String, Answer>,
 }
@@ -137,20 +137,20 @@ impl Backup {
 
     fn worksheet(&self, item: &Item, progress: &mut Progress) -> Result<Option<String>> {
         let number = item.name.split('/').next().unwrap_or_default();
-        let Some(sheet) = self.record::<Sheet>("worksheet", number)? else {
+        let Some(worksheet) = self.record::<Worksheet>("worksheet", number)? else {
             return Ok(None);
         };
-        if !sheet.answers.values().any(Answer::is_filled) {
+        if !worksheet.answers.values().any(Answer::is_filled) {
             return Ok(None);
         }
-        // Only the page reads numbers such as "1 200" or "40 ms", but a sheet with a blank can't pass anyway.
+        // Only the page reads numbers such as "1 200" or "40 ms", but a worksheet with a blank can't pass anyway.
         ensure!(
-            !sheet.answers.values().all(Answer::is_filled)
-                || sheet.answers.values().all(|one| one.interval().is_some()),
+            !worksheet.answers.values().all(Answer::is_filled)
+                || worksheet.answers.values().all(|one| one.interval().is_some()),
             "the worksheet is not committed, and only an export converts the numbers in it"
         );
         progress.design_mut(&item.folder).committed =
-            time(sheet.committed).map(|time| format_rfc3339_seconds(time).to_string());
+            time(worksheet.committed).map(|time| format_rfc3339_seconds(time).to_string());
         let table = |answer: &Answer| {
             json!({
                 "answer": answer.interval().unwrap_or_default(),
@@ -159,7 +159,7 @@ impl Backup {
                 "first": answer.first,
             })
         };
-        let answers: BTreeMap<_, _> = sheet.answers.iter().map(|(id, one)| (id, table(one))).collect();
+        let answers: BTreeMap<_, _> = worksheet.answers.iter().map(|(id, one)| (id, table(one))).collect();
         let file = json!({ "design": item.folder, "schema": SCHEMA, "answers": answers });
         Ok(Some(toml::to_string(&file)?))
     }
