@@ -152,10 +152,9 @@ impl Candidate<'_> {
             Err(reason) => Some(format!(
                 "{name} was not read, because {reason}. Replace it or remove it, and grade again."
             )),
-            Ok(_) if self.is_placed && self.text().is_some() => None,
-            Ok(_) if self.is_placed => Some(format!(
-                "{name} was not read, because it is not UTF-8 text. Save it as UTF-8 or remove it, and grade again."
-            )),
+            Ok(bytes) if self.is_placed => judge::text::decode(bytes.clone())
+                .err()
+                .map(|error| format!("{name} was not read, because {error}. Fix it or remove it, and grade again.")),
             Ok(_) => Some(format!(
                 "{name} may be the answer. If it is, copy the answer to exercises/{} in this student's export. \
                  Then remove the file, and grade again.",

@@ -5,21 +5,17 @@ pub(crate) const MAX_BYTES: usize = 32_000_000;
 
 /// Whether a file that starts with these bytes is a PDF, an image or anything else that can't be searched.
 pub(crate) fn is_binary(start: &[u8]) -> bool {
-    let is_utf16 = matches!(start, [0xff, 0xfe, ..] | [0xfe, 0xff, ..]);
-    start.starts_with(b"%PDF") || (start.contains(&0) && !is_utf16)
+    start.starts_with(b"%PDF") || text_decoder::transcode(start).contains(&0)
 }
 
-/// Decodes a file well enough to recognise code, which is ASCII in any encoding.
-pub(crate) fn lossy(bytes: &[u8]) -> String {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        String::from_utf16_lossy(&Vec::from_iter(rest.as_chunks().0.iter().copied().map(unit)))
-    };
-    let text = match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes).into(),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes).into(),
-        _ => String::from_utf8_lossy(bytes),
-    };
-    text.replace(['\0', '\u{feff}', '\u{fffd}'], "")
+/// The parts of a file that can be decoded. Use them only to search for code, never to judge or show it.
+///
+/// Code is ASCII, so it can be found in a note in any encoding. Rejecting the note would withhold a grade needlessly,
+/// and ignoring it could hide an answer.
+pub(crate) fn searchable(bytes: &[u8]) -> String {
+    let utf8 = text_decoder::transcode(bytes);
+    let valid = String::from_iter(utf8.utf8_chunks().map(|chunk| chunk.valid()));
+    valid.replace(['\0', '\u{feff}'], "")
 }
 
 /// The text that HTML or XML displays. Anything else is returned as it is.

@@ -188,8 +188,10 @@ impl Scan<'_> {
     }
 
     fn text(self, entry: &Entry) -> Result<Contents> {
-        let text = text::lossy(&entry.read(text::MAX_BYTES)?);
+        let bytes = entry.read(text::MAX_BYTES)?;
+        let text = text::searchable(&bytes);
         if backup::is_backup(&text) {
+            let text = text_decoder::decode(&bytes)?;
             return Ok(Contents::Export(backup::read(&text, self.assignment)?.into()));
         }
         let answer = LooseAnswer::recognise(entry, &text, self.home, self.assignment);

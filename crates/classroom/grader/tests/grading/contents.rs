@@ -54,6 +54,10 @@ fn text_that_looks_like_an_unearned_answer_withholds_the_grade() {
         ),
         ("01/calculate", file("local.diff", local_patch)),
         ("01/choose", file("notepad.txt", utf16(&lone_function()))),
+        (
+            "01/choose",
+            file("ansi.txt", [b"Caf\xe9\n", lone_function().as_bytes()].concat()),
+        ),
         ("drills/06", file("wordpad.txt", utf16("cause = “detector/cost”"))),
         (
             "01/attack",
@@ -123,6 +127,7 @@ fn text_is_harmless_if_its_step_passed_or_it_is_no_answer() {
             "bo_2_105_notes.md",
             "I gave up on step3_choose.rs.\n\n## Attack {#attack}\n",
         ),
+        file("bo_2_110_ansi.txt", b"Caf\xe9".to_vec()),
         file("bo_2_106_mine.rs", solution(ATTACK).replace("photo_store", "payments")),
         file(
             "bo_2_107_debate.toml",
@@ -275,9 +280,18 @@ fn an_answer_in_another_encoding_is_not_a_zero() {
         &class.grade(&["ann"], 1),
         &[
             "01/calculate: not graded",
-            "step2_calculate.rs was not read, because it is not UTF-8",
+            "step2_calculate.rs was not read, because line 1 is not UTF-8",
         ],
     );
+}
+
+#[test]
+fn a_backup_in_another_encoding_is_not_read() {
+    let (name, utf8) = backup(&json!({ "note": "~" }));
+    let ansi = Vec::from_iter(utf8.into_iter().map(|byte| if byte == b'~' { 0xe9 } else { byte }));
+    let (class, points) = grade_uploads("moodle", &[vec![small_export()], vec![(name, ansi)]]);
+    assert_eq!(points, ["3", "not graded"]);
+    assert_has(&class.read("grades/gradebook.csv"), &["line 1 is not UTF-8"]);
 }
 
 #[test]
