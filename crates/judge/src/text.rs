@@ -31,6 +31,12 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
         ));
     }
     let text = text_decoder::decode(&bytes).map_err(|error| error.to_string())?;
+    if let Some(index) = text.lines().position(|line| line.contains('\0')) {
+        return Err(format!(
+            "line {} has a NUL byte; remove it, or save the file as UTF-8",
+            index + 1
+        ));
+    }
     // TOML and Rust would read it as one line, and report something else.
     if text.contains('\r') && !text.contains('\n') {
         return Err("the file has classic Mac line endings (CR); save it with LF or CRLF".into());
@@ -102,6 +108,11 @@ mod tests {
         assert_eq!(
             decode(b"a = 1\nreason = \"gr\xf6\xdfer\"\n".to_vec()).unwrap_err(),
             "line 2 is not UTF-8 or UTF-16 text; save the file as UTF-8"
+        );
+        assert!(
+            decode(b"a = 1\n\0".to_vec())
+                .unwrap_err()
+                .starts_with("line 2 has a NUL byte")
         );
     }
 

@@ -8,23 +8,20 @@ use std::fmt;
 /// A byte that never occurs in UTF-8.
 const INVALID: u8 = 0xff;
 
-/// Why a file is not text. Lines are counted from 1.
+/// Why a file is not text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Error {
-    /// This line has bytes that are invalid in the file's encoding.
+    /// This line, counted from 1, has bytes that are invalid in the file's encoding.
     InvalidBytes(usize),
-    /// This line has a NUL. That is valid UTF-8, so UTF-16 without a byte order mark would otherwise be misread.
-    Nul(usize),
+    /// One of the first two bytes is a NUL. That is valid UTF-8, so unmarked UTF-16 would otherwise be misread.
+    LeadingNul,
 }
 
 impl fmt::Display for Error {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Error::InvalidBytes(line) => write!(f, "line {line} is not UTF-8 or UTF-16 text"),
-            Error::Nul(line) => write!(
-                f,
-                "line {line} has a NUL byte, so the file is binary or is UTF-16 without a byte order mark"
-            ),
+            Error::LeadingNul => f.write_str("the file is binary, or is UTF-16 without a byte order mark"),
         }?;
         f.write_str("; save the file as UTF-8")
     }
@@ -35,15 +32,16 @@ impl std::error::Error for Error {}
 /// Decodes a whole file, without its byte order mark.
 ///
 /// # Errors
-/// If the file has a NUL, or any bytes that can't be decoded.
+/// If any bytes can't be decoded, or either of the first two is a NUL.
 pub fn decode(bytes: &[u8]) -> Result<String, Error> {
-    let line_at = |text: &[u8], offset: usize| text[..offset].split(|byte| *byte == b'\n').count();
     let text = transcode(bytes);
-    if let Some(offset) = text.iter().position(|byte| *byte == 0) {
-        return Err(Error::Nul(line_at(&text, offset)));
+    if matches!(text[..], [0, ..] | [_, 0, ..]) {
+        return Err(Error::LeadingNul);
     }
-    String::from_utf8(text)
-        .map_err(|error| Error::InvalidBytes(line_at(error.as_bytes(), error.utf8_error().valid_up_to())))
+    String::from_utf8(text).map_err(|error| {
+        let valid = &error.as_bytes()[..error.utf8_error().valid_up_to()];
+        Error::InvalidBytes(valid.split(|byte| *byte == b'\n').count())
+    })
 }
 
 /// Passes a whole file through a [`Transcoder`].
@@ -179,7 +177,7 @@ mod tests {
             utf16(TEXT, u16::to_be_bytes),
             b"\xff\xfe\0\0a\0\0\0".into(),
         ] {
-            assert_eq!(decode(&file), Err(Error::Nul(1)));
+            assert_eq!(decode(&file), Err(Error::LeadingNul));
         }
     }
 }
