@@ -148,11 +148,8 @@ fn with_first_commits(
 ) -> Result<String> {
     let remembered = session.store.read()?.design(&entry.folder);
     let old = existing.map(|bytes| {
-        Sheet::read(
-            &String::from_utf8_lossy(bytes),
-            &entry.folder,
-            &entry.manifest.questions,
-        )
+        let text = judge::text::decode(bytes.to_vec())?;
+        Sheet::read(&text, &entry.folder, &entry.manifest.questions)
     });
     let first = worksheet::first_commits(entry, old.as_ref().and_then(|o| o.as_ref().ok()), &remembered);
     if !first.is_empty() {

@@ -5,7 +5,6 @@ use crate::reading::{PageKind, Reading};
 use crate::{lab, solution, worksheet};
 use anyhow::Result;
 use cli_support::Outcome;
-use cli_support::files;
 use cli_support::term::{Tone, say};
 use design_schema::manifest::StepKind;
 use std::path::PathBuf;
@@ -190,9 +189,9 @@ pub(crate) fn not_written_headline(session: &Session, at: StepId, failure: &Fail
 pub(crate) fn still_to_do(session: &Session, at: StepId, failure: &Failure) -> Result<String> {
     let path = session.answer_path(at);
     let shown = session.workspace.display_path(&path);
-    let text = files::read_if_exists(&path)?.unwrap_or_default();
+    let text = workbook::read_text_or_empty(&path)?;
     let mut out = String::new();
-    let places = todos(&String::from_utf8_lossy(&text));
+    let places = todos(&text);
     for (line, what) in &places {
         let place = session.term.file(&path, &format!("{shown}:{line}"));
         out += &session.term.annotated(&place, what);

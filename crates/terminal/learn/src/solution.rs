@@ -33,16 +33,13 @@ pub(crate) fn solution(session: &Session, at: StepId, anyway: bool) -> Result<Ou
     // Load it before prompting, so that a missing solution is not recorded as viewed.
     let packed = packed::of_step(&session.workspace, entry, at.step)?;
     let solution = read(session, &packed, &path)?;
+    let own = session.workspace.exercise(&entry.folder).join(&file);
+    let yours = workbook::read_text_or_empty(&own)?;
     if !confirm_spoiler(session, at, anyway)? {
         return Ok(Outcome::Failed);
     }
     packed::extract(&session.workspace.exercise(&entry.folder), &packed)?;
-    let own = session.workspace.exercise(&entry.folder).join(&file);
-    // Tolerate invalid UTF-8 in the answer.
-    let yours = files::read_if_exists(&own)?.unwrap_or_default();
-    let yours = String::from_utf8_lossy(&yours);
-    let starter = files::read_if_exists(&session.workspace.pristine(&entry.folder).join(&file))?.unwrap_or_default();
-    let starter = String::from_utf8_lossy(&starter);
+    let starter = workbook::read_text_or_empty(&session.workspace.pristine(&entry.folder).join(&file))?;
 
     let short = session.catalogue.short(at);
     let mut out = format!("{}  reference solution\n\n", session.term.tone(Tone::Strong, &short));

@@ -28,3 +28,12 @@ use std::path::Path;
 pub fn read_text(path: &Path) -> Result<String> {
     judge::text::read(path).with_context(|| format!("cannot read {}", path.display()))
 }
+
+/// As [`read_text`], but a missing file is empty.
+pub fn read_text_or_empty(path: &Path) -> Result<String> {
+    if path.exists() {
+        read_text(path)
+    } else {
+        Ok(String::new())
+    }
+}

@@ -59,8 +59,8 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
         )));
         return Ok(Outcome::Failed);
     }
-    let answer = files::read_if_exists(&exercise.join(entry.file(at.step)))?.unwrap_or_default();
-    let text = Report { session, at, ran: &ran, finding: &finding, answer: &String::from_utf8_lossy(&answer) }.text();
+    let answer = workbook::read_text_or_empty(&exercise.join(entry.file(at.step)))?;
+    let text = Report { session, at, ran: &ran, finding: &finding, answer: &answer }.text();
     let text = scrub::scrub(&text, &session.workspace.root);
     let name = |n| format!("{}-{}-{n}.md", entry.number(), session.catalogue.kind(at).word());
     let path = files::write_numbered(&session.workspace.records.join("disputes"), name, text.as_bytes())?;
