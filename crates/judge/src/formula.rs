@@ -202,8 +202,8 @@ impl Formula {
         match if always.is_empty() { &self.suspects[..] } else { &always } {
             [] => {}
             [m] => {
-                v.kind = Kind::Belief;
-                v.belief = Some(m.key.into());
+                v.kind = Kind::Misconception;
+                v.misconception = Some(m.key.into());
                 v.assumes = m.assumes.into();
                 v.instead = m.instead.into();
                 v.ask = m.ask.into();
@@ -272,7 +272,10 @@ mod tests {
     #[test]
     fn a_known_mistake_is_named_and_another_is_not() {
         let v = judged(6.0, 3.0);
-        assert_eq!((v.kind, v.belief.as_deref()), (Kind::Belief, Some("doubled")));
+        assert_eq!(
+            (v.kind, v.misconception.as_deref()),
+            (Kind::Misconception, Some("doubled"))
+        );
         assert_eq!(v.observed, "one case: your result, 6 s, is too large");
         let v = judged(2.5, 3.0);
         assert_eq!((v.kind, v.ask.as_str()), (Kind::Trade, "try zero"));
@@ -304,15 +307,18 @@ mod tests {
         };
         // Doubling and squaring 2 both give 4.
         let v = judged(|x| 2.0 * x, &[2.0]);
-        assert_eq!((v.kind, v.belief.as_deref()), (Kind::Trade, None));
+        assert_eq!((v.kind, v.misconception.as_deref()), (Kind::Trade, None));
         assert_eq!(
             v.instead,
             "several common mistakes give this same value, so the checker cannot tell which one you made"
         );
-        assert_eq!(judged(|x| 2.0 * x, &[2.0, 3.0]).belief.as_deref(), Some("doubled"));
-        assert_eq!(judged(|x| x * x, &[2.0, 3.0]).belief.as_deref(), Some("squared"));
+        assert_eq!(
+            judged(|x| 2.0 * x, &[2.0, 3.0]).misconception.as_deref(),
+            Some("doubled")
+        );
+        assert_eq!(judged(|x| x * x, &[2.0, 3.0]).misconception.as_deref(), Some("squared"));
         let v = judged(|x| x + 2.0, &[2.0, 3.0]);
-        assert_eq!((v.belief.as_deref(), v.ask.as_str()), (None, "try zero"));
+        assert_eq!((v.misconception.as_deref(), v.ask.as_str()), (None, "try zero"));
         assert_eq!(
             v.instead,
             "your result is 2× the correct value, which does not match any common mistake"
@@ -330,7 +336,7 @@ mod tests {
                 &[(1.0, &DOUBLED)],
             );
             let all = endless.expect("one", move || f(3.0), 3.0, 0.01, &[(6.0, &DOUBLED)]);
-            all.verdict().belief
+            all.verdict().misconception
         };
         assert_eq!(
             judged(|x| if x == 0.0 { f64::INFINITY } else { 2.0 * x }).as_deref(),

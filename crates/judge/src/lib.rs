@@ -31,7 +31,7 @@
 //!     .expect("five parts", move || any_slow(5.0), 41.0, 0.1, &[(50.0, &ADDS)])
 //!     .verdict();
 //! assert_eq!(verdict.observed, "five parts: your result, 50%, is too large");
-//! assert_eq!(verdict.belief.as_deref(), Some("adds_chances"));
+//! assert_eq!(verdict.misconception.as_deref(), Some("adds_chances"));
 //! ```
 
 pub mod attack;

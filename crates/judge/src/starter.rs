@@ -43,8 +43,8 @@ mod tests {
     #[test]
     fn a_starters_verdict_does_not_blame_the_learner() {
         let test = crate::verdict::TestId { step: "step3_operate".into(), test: "t".into() };
-        let mut report = Report::from(crate::Verdict::fail("99-x", &test, crate::Kind::Belief));
-        (report.verdict.belief, report.verdict.instead) = (Some("key".into()), "your policy retried".into());
+        let mut report = Report::from(crate::Verdict::fail("99-x", &test, crate::Kind::Misconception));
+        (report.verdict.misconception, report.verdict.instead) = (Some("key".into()), "your policy retried".into());
         mark(&mut report);
         assert_eq!(
             (report.lines()[1].0, report.lines()[2].1),

@@ -16,7 +16,8 @@ pub enum Kind {
     /// The answer passes.
     Pass,
     /// An objective is not met, and a misconception was diagnosed.
-    Belief,
+    #[serde(rename = "belief")]
+    Misconception,
     /// An objective is not met and no misconception was diagnosed, so the verdict describes what was measured.
     Trade,
     /// Nothing is committed yet.
@@ -93,7 +94,8 @@ pub struct Verdict {
     /// What kind of verdict it is.
     pub kind: Kind,
     /// The key of the diagnosed misconception.
-    pub belief: Option<String>,
+    #[serde(rename = "belief")]
+    pub misconception: Option<String>,
     /// What the answer did, if that is known, and what was measured.
     pub observed: String,
     /// The misconception or trade-off behind the answer.
@@ -153,7 +155,7 @@ impl Verdict {
             test: place.test.clone(),
             passed: true,
             kind: Kind::Pass,
-            belief: None,
+            misconception: None,
             observed: String::new(),
             assumes: String::new(),
             instead: String::new(),
@@ -238,16 +240,16 @@ impl Verdict {
         let step = self.step.rsplit('_').next().unwrap_or_default();
         let is_runbook = name == Some(AnswerName::Runbook);
         match (self.kind, step, is_starter) {
-            (Kind::Belief, _, false) if is_runbook => "your runbook acts as if",
-            (Kind::Belief, _, true) if is_runbook => "this runbook acts as if",
+            (Kind::Misconception, _, false) if is_runbook => "your runbook acts as if",
+            (Kind::Misconception, _, true) if is_runbook => "this runbook acts as if",
             (Kind::Trade, _, true) if is_runbook => "this runbook trades",
-            (Kind::Belief, "calculate", false) => "your code acts as if",
-            (Kind::Belief, "choose", false) => "your design acts as if",
-            (Kind::Belief, "operate", false) => "your policy acts as if",
-            (Kind::Belief, "attack", false) => "your attack acts as if",
-            (Kind::Belief, "choose", true) => "this design acts as if",
-            (Kind::Belief, "operate", true) => "this policy acts as if",
-            (Kind::Belief, _, true) => "the starter acts as if",
+            (Kind::Misconception, "calculate", false) => "your code acts as if",
+            (Kind::Misconception, "choose", false) => "your design acts as if",
+            (Kind::Misconception, "operate", false) => "your policy acts as if",
+            (Kind::Misconception, "attack", false) => "your attack acts as if",
+            (Kind::Misconception, "choose", true) => "this design acts as if",
+            (Kind::Misconception, "operate", true) => "this policy acts as if",
+            (Kind::Misconception, _, true) => "the starter acts as if",
             (Kind::Trade, "choose", true) => "this design trades",
             (Kind::Trade, _, true) => "this policy trades",
             (kind, ..) => kind.head(),
@@ -356,7 +358,7 @@ mod tests {
     #[test]
     fn a_verdict_is_five_lines_in_order() {
         let place = TestId { step: "step4_operate".into(), test: "t".into() };
-        let mut v = Verdict::fail("02-fan-out-search", &place, Kind::Belief);
+        let mut v = Verdict::fail("02-fan-out-search", &place, Kind::Misconception);
         (v.observed, v.assumes, v.instead) = ("96 %".into(), "one leaf".into(), "all".into());
         (v.ask, v.replay) = ("what?".into(), "cargo learn replay".into());
         let text = v.to_string();
@@ -378,7 +380,11 @@ mod tests {
             ("step5_attack", "your attack acts as if chances add up"),
             ("homework", "your answer acts as if chances add up"),
         ] {
-            let mut v = Verdict::fail("02-x", &TestId { step: step.into(), test: "t".into() }, Kind::Belief);
+            let mut v = Verdict::fail(
+                "02-x",
+                &TestId { step: step.into(), test: "t".into() },
+                Kind::Misconception,
+            );
             v.assumes = "chances add up".into();
             assert!(v.to_string().contains(expected), "{v}");
         }
@@ -387,7 +393,7 @@ mod tests {
     #[test]
     fn long_lines_wrap_with_a_hanging_indent() {
         let place = TestId { step: "step4_operate".into(), test: "t".into() };
-        let mut v = Verdict::fail("02-fan-out-search", &place, Kind::Belief);
+        let mut v = Verdict::fail("02-fan-out-search", &place, Kind::Misconception);
         v.observed = "one word after the other ".repeat(8).trim().into();
         v.instead = format!("a list\n  key\n    {}", "its text ".repeat(20).trim());
         v.replay = format!("cargo learn {}", "lab ".repeat(40).trim());

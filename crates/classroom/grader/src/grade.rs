@@ -82,12 +82,12 @@ impl StepResult {
         for (label, text) in report.lines().into_iter().filter(|(_, text)| !text.is_empty()) {
             feedback += &format!("\n{label}: {text}");
         }
-        let misconception = report.belief.clone().map(|key| (key, report.assumes.clone()));
+        let misconception = report.misconception.clone().map(|key| (key, report.assumes.clone()));
         StepResult {
             state: State::Fails,
             feedback,
             failure: Some((report.kind, workbook::junit::properties(&report))),
-            misconception: misconception.filter(|_| report.kind == Kind::Belief),
+            misconception: misconception.filter(|_| report.kind == Kind::Misconception),
         }
     }
 }

@@ -358,7 +358,7 @@ pub fn bottleneck(f: Bottleneck) -> Verdict {
         && let Some(named) = ALL.get(result.value as usize)
     {
         verdict.observed = format!("{case}: you named {named:?} as the bottleneck");
-        if verdict.belief.is_none() {
+        if verdict.misconception.is_none() {
             verdict.instead = format!("buying only enough disks for {named:?} leaves another requirement unmet");
         }
     }

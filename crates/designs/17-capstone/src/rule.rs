@@ -98,8 +98,8 @@ fn check(test: &TestId, plan: &Plan) -> Verdict {
         fraction(UTILISATION_LIMIT)
     );
     if meets_limit(steady) && steady >= SIZED_FOR_STEADY_STATE {
-        v.kind = Kind::Belief;
-        v.belief = Some("the_rule_is_for_ordinary_days".into());
+        v.kind = Kind::Misconception;
+        v.misconception = Some("the_rule_is_for_ordinary_days".into());
         v.assumes = "the utilisation limit applies only in steady state".into();
         v.instead = format!(
             "your utilisation is {} in normal operation, but the limit applies after the outage that the proposal is \

@@ -33,7 +33,7 @@ pub(crate) fn for_random<S: Strategy>(cases: u32, strategy: S, check: impl Fn(S:
     let result = runner.run(&strategy, |value| {
         let report = check(value);
         assert!(
-            !report.passed || report.belief.is_none(),
+            !report.passed || report.misconception.is_none(),
             "a pass names a misconception"
         );
         outcomes.borrow_mut().push(report.passed);

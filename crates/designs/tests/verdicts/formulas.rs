@@ -49,7 +49,7 @@ impl Corrupter {
             );
             assert_eq!(observations(&report), wrong.map(|value| ("result", value)).as_slice());
             // The other cases are right, which rules out every known mistake.
-            assert_eq!(report.belief, None);
+            assert_eq!(report.misconception, None);
             report
         });
     }

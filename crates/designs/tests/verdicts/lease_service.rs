@@ -82,7 +82,7 @@ fn check_policies(cases: u32, rule: &Drawn<Rule>, answer: fn() -> Answer) {
             .orders_without_the_lease(at_most(1.0))
             .report();
         assert_report_is_true(&report, scenario(), answer, &OBJECTIVES);
-        if let Some(key) = &report.belief {
+        if let Some(key) = &report.misconception {
             assert!(has_misconception(rule.get(), key), "{key}");
         }
         report

@@ -94,7 +94,7 @@ fn weigh(seen: &Waits) {
         )
         .look(&MOST, at_most(sim::ms(1)), |w| w.most, Time::as_ms, print, "at most")
         .verdict();
-    assert_eq!(verdict.belief.as_deref(), Some("no_queue"));
+    assert_eq!(verdict.misconception.as_deref(), Some("no_queue"));
 }
 
 fn questions() -> Vec<Question> {

@@ -19,7 +19,7 @@ pub(super) fn shortened(report: &Report, package: &str) -> Option<String> {
     };
     let Verdict { design, step, test, .. } = &earlier.verdict;
     let short = TestId { step: step.clone(), test: test.clone() }.short(design);
-    let likeness = if report.belief.is_some() {
+    let likeness = if report.misconception.is_some() {
         "has the same diagnosis"
     } else {
         "fails on the same objective"
@@ -33,8 +33,8 @@ pub(super) fn shortened(report: &Report, package: &str) -> Option<String> {
 
 /// Without a misconception, the diagnosis is the missed objective, its question and any settings that would fix it.
 fn has_same_diagnosis(a: &Report, b: &Report) -> bool {
-    if a.belief.is_some() || b.belief.is_some() {
-        return a.belief == b.belief;
+    if a.misconception.is_some() || b.misconception.is_some() {
+        return a.misconception == b.misconception;
     }
     let [first, second] = [a, b].map(|report| {
         (

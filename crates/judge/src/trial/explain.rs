@@ -25,14 +25,18 @@ impl<E: Evidence> Trial<E> {
             return Verdict { measured, observed, ..Verdict::pass(E::FOLDER, &self.place) };
         };
         let named = self.matches().next();
-        let kind = if named.is_some() { Kind::Belief } else { Kind::Trade };
+        let kind = if named.is_some() {
+            Kind::Misconception
+        } else {
+            Kind::Trade
+        };
         let mut verdict = Verdict::fail(E::FOLDER, &self.place, kind);
         verdict.measured = measured;
         verdict.observed.clone_from(&unmet.observed);
         verdict.replay = self.replay_command(evidence, unmet);
         match named {
             Some(misconception) => {
-                verdict.belief = Some(misconception.key.into());
+                verdict.misconception = Some(misconception.key.into());
                 verdict.assumes = misconception.assumes.into();
                 verdict.instead = (misconception.instead)(evidence);
                 verdict.ask = misconception.ask.into();

@@ -158,16 +158,19 @@ fn trade_off_within_an_axis_names_quantities() {
 #[test]
 fn misconception_requires_a_matching_signature() {
     let v = judged(101.0, 95.0);
-    assert_eq!((v.kind, v.belief.as_deref()), (Kind::Belief, Some("free")));
+    assert_eq!(
+        (v.kind, v.misconception.as_deref()),
+        (Kind::Misconception, Some("free"))
+    );
     assert_eq!(v.instead, "101 were spent");
-    assert_eq!(judged(100.0, 95.0).belief, None);
+    assert_eq!(judged(100.0, 95.0).misconception, None);
 }
 
 #[test]
 fn a_suspect_is_named_only_if_the_failure_is_attributed_to_it() {
     let trial = || pooled(&[200.0, 201.0, 202.0]);
     assert_eq!(trial().suspects(), ["free"]);
-    let named = |key| trial().attributed_to(key).verdict().belief;
+    let named = |key| trial().attributed_to(key).verdict().misconception;
     assert_eq!(named(Some("free")).as_deref(), Some("free"));
     assert_eq!((named(None), named(Some("other"))), (None, None));
     assert!(pooled(&[1.0, 2.0]).suspects().is_empty());
@@ -176,7 +179,7 @@ fn a_suspect_is_named_only_if_the_failure_is_attributed_to_it() {
 #[test]
 fn invalid_output_takes_precedence() {
     let v = judged(f64::NAN, 80.0);
-    assert!(!v.passed && v.belief.is_none() && v.measured.is_empty());
+    assert!(!v.passed && v.misconception.is_none() && v.measured.is_empty());
     assert_eq!(v.observed, "you spent NaN");
     assert_eq!(v.instead, "a cost is a number");
     assert_eq!(v.ask, "of what?");

@@ -22,7 +22,7 @@ fn fail_every_test() {
     for (test, misconception, objective) in FAILURES {
         let id = TestId { step: "step3_operate".into(), test: test.into() };
         let mut report = Report::from(Verdict::fail("19-live-migration", &id, Kind::Trade));
-        report.verdict.belief = misconception.map(Into::into);
+        report.verdict.misconception = misconception.map(Into::into);
         report.verdict.instead = format!("the story of {test}");
         report.objectives = vec![ObjectiveResult::exact(
             objective,

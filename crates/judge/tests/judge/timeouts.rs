@@ -74,7 +74,7 @@ fn a_formula_runs_no_more_cases_after_a_timeout() {
                 .verdict();
             assert_eq!(RAN.load(Ordering::SeqCst), continues);
             assert_eq!(verdict.observed, "first: your result, 2, is too large");
-            assert_eq!(verdict.belief.is_some(), continues);
+            assert_eq!(verdict.misconception.is_some(), continues);
             assert_eq!(verdict.instead.contains("did not return within 16 s"), !continues);
         });
     }

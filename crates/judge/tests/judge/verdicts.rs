@@ -181,9 +181,9 @@ proptest! {
         let expected = match all.iter().position(|series| !series.is_met()) {
             None => (Kind::Pass, None),
             Some(i) if OBJECTIVES[i].key == "losses" => (Kind::Trade, None),
-            Some(_) => (Kind::Belief, Some("always")),
+            Some(_) => (Kind::Misconception, Some("always")),
         };
-        prop_assert_eq!((report.kind, report.belief.as_deref()), expected);
+        prop_assert_eq!((report.kind, report.misconception.as_deref()), expected);
     }
 
     #[test]
@@ -256,7 +256,7 @@ proptest! {
         prop_assert_eq!(&report.failed_part, &first.map(|i| format!("case {i}")));
         let result = first.map(|i| Observation::new("result", "your result", factors[i] * EXPECTED, "ms"));
         prop_assert_eq!(&report.evidence.observations[..], result.as_slice());
-        prop_assert_eq!(report.belief.is_some(), factors.iter().all(|factor| *factor == 2.0));
+        prop_assert_eq!(report.misconception.is_some(), factors.iter().all(|factor| *factor == 2.0));
         prop_assert!(!serde_json::to_string(&report).unwrap().contains(&EXPECTED.to_string()));
     }
 }

@@ -123,7 +123,7 @@ impl AttackTrial {
         let attempt = attempt_with(0);
         let verdict = verdict_on(&attempt);
         let is_near_miss = !verdict.passed
-            && verdict.belief.is_none()
+            && verdict.misconception.is_none()
             && attempt.shown().is_ok_and(|outcome| !outcome.is_clear_miss());
         if is_near_miss {
             let retry = attempt_with(1);
@@ -230,8 +230,8 @@ pub struct Diagnosis<O: 'static> {
 pub fn explain<O>(mut verdict: Verdict, outcome: &O, diagnoses: &[Diagnosis<O>]) -> Verdict {
     if let Some(diagnosis) = diagnoses.iter().find(|diagnosis| (diagnosis.applies)(outcome)) {
         if let Some(key) = diagnosis.misconception {
-            verdict.kind = Kind::Belief;
-            verdict.belief = Some(key.into());
+            verdict.kind = Kind::Misconception;
+            verdict.misconception = Some(key.into());
         }
         verdict.assumes = diagnosis.assumes.into();
         verdict.instead = (diagnosis.instead)(outcome);

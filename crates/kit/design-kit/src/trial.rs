@@ -199,7 +199,7 @@ impl<M: Experiment> Trial<M> {
         let series = || assessment.evidence().map_or_else(Vec::new, M::series);
         if let Some(unmet) = assessment
             .unmet_objective()
-            .filter(|_| report.unmet().is_some() && report.belief.is_none())
+            .filter(|_| report.unmet().is_some() && report.misconception.is_none())
         {
             let mut related = series();
             related.retain(|series| series.bears_on(unmet));

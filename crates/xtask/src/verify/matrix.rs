@@ -209,7 +209,7 @@ pub(super) fn check(entry: &Entry, sandbox: &Sandbox, answers: &[&WrongAnswer], 
 fn judge(wrong: &WrongAnswer, ran: &Ran, order: &[String]) -> Row {
     let mut failed: Vec<&Report> = ran.verdicts.iter().filter(|v| !v.passed).collect();
     failed.sort_by_key(|v| order.iter().position(|t| *t == v.test));
-    let mut diagnosed: Vec<String> = failed.iter().filter_map(|v| v.belief.clone()).collect();
+    let mut diagnosed: Vec<String> = failed.iter().filter_map(|v| v.misconception.clone()).collect();
     diagnosed.sort();
     diagnosed.dedup();
     let rejected_by = failed.first().map_or_else(String::new, |v| v.test.clone());
@@ -251,13 +251,13 @@ fn judge(wrong: &WrongAnswer, ran: &Ran, order: &[String]) -> Row {
             ));
         }
         if wrong.is_other() {
-            for v in failed.iter().filter(|v| v.belief.is_some()) {
+            for v in failed.iter().filter(|v| v.misconception.is_some()) {
                 problems.push(format!(
                     "{id}: {} diagnoses the misconception {:?}, but other_* answers must match none. If this answer \
                      does not have it, narrow the misconception's signature; otherwise change the answer so that it \
                      makes a different mistake",
                     v.test,
-                    v.belief.as_deref().unwrap_or_default()
+                    v.misconception.as_deref().unwrap_or_default()
                 ));
             }
         } else {
@@ -270,7 +270,7 @@ fn judge(wrong: &WrongAnswer, ran: &Ran, order: &[String]) -> Row {
 /// Checks that only the expected misconception is diagnosed, with the expected question.
 fn check_diagnosis(wrong: &WrongAnswer, v: &Verdict, id: &str, diagnosed: &[String]) -> Vec<Problem> {
     let mut problems = Vec::new();
-    match v.belief.as_deref() {
+    match v.misconception.as_deref() {
         Some(own) if own == wrong.name => {
             if !same_words(&v.ask, &wrong.head.must_hear) {
                 problems.push(format!(
@@ -365,8 +365,8 @@ mod tests {
 
     fn diagnosed(test: &str, misconception: Option<&str>) -> Verdict {
         let id = TestId { step: "step4_operate".into(), test: test.into() };
-        let mut v = Verdict::fail("02-x", &id, Kind::Belief);
-        (v.belief, v.ask) = (misconception.map(str::to_owned), "What then?".into());
+        let mut v = Verdict::fail("02-x", &id, Kind::Misconception);
+        (v.misconception, v.ask) = (misconception.map(str::to_owned), "What then?".into());
         v
     }
 

@@ -137,7 +137,7 @@ fn is_expected(role: &Role, failure: Option<&Verdict>) -> bool {
         Role::Solution | Role::Alternative => failure.is_none(),
         Role::Starter => failure.is_some_and(|verdict| verdict.kind == Kind::Todo || !verdict.measured.is_empty()),
         Role::Wrong { rejected_by, misconception } => {
-            failure.is_some_and(|verdict| verdict.test == *rejected_by && verdict.belief == *misconception)
+            failure.is_some_and(|verdict| verdict.test == *rejected_by && verdict.misconception == *misconception)
         }
     }
 }

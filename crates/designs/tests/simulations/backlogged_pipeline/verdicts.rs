@@ -38,7 +38,7 @@ fn a_late_expiry_check_is_not_blamed_on_the_sending_time() {
         .run(answer)
         .wasted_work(at_most(percent(5)))
         .verdict();
-    assert_eq!(verdict.belief, None, "{verdict}");
+    assert_eq!(verdict.misconception, None, "{verdict}");
     assert!(
         verdict.instead.contains("expired before a worker took them"),
         "{verdict}"

@@ -165,7 +165,7 @@ fn cold_caches_warm_up_and_a_remote_replica_hides_them() {
 fn the_misconception_behind_excess_partitions_depends_on_the_caches() {
     let bill = |choice: fn() -> Plan| {
         let trial = choose::customs_at_peak().run(choice);
-        trial.bill_relative_to_b(at_most(percent(130))).verdict().belief
+        trial.bill_relative_to_b(at_most(percent(130))).verdict().misconception
     };
     fn plan(partitions: u32, cache_copies: u32) -> Plan {
         let customs = Choice { proposal: Proposal::Zones, partitions, cache_copies };
@@ -185,7 +185,10 @@ fn a_cards_verdict_names_the_proposal_that_it_breaks() {
     }
     // A survives a network partition at any load, so the verdict must blame only B.
     let v = attack::against_b(|| cards(Fault::NetworkPartition, 100)).verdict();
-    assert!(v.belief.is_none() && v.instead.contains("B already missed"), "{v}");
+    assert!(
+        v.misconception.is_none() && v.instead.contains("B already missed"),
+        "{v}"
+    );
     // If the run ends before the views catch up, the verdict gives no catch-up time.
     assert!(v.observed.contains("still stale when the run stopped"), "{v}");
     // More load does not make this a card against B.

@@ -54,13 +54,18 @@ fn the_proposals_meet_the_limit_with_no_partition_to_spare() {
 #[test]
 fn only_sizing_for_steady_state_shows_the_misconception() {
     let v = utilisation_limit(plan::<46, 70>).verdict;
-    assert_eq!(v.belief.as_deref(), Some("the_rule_is_for_ordinary_days"));
+    assert_eq!(v.misconception.as_deref(), Some("the_rule_is_for_ordinary_days"));
     assert!(v.observed.contains("91.3%"), "{}", v.observed);
     let knobs = "fault=region seconds=120 partitions=46 cache_copies=2";
     assert!(v.replay.contains(knobs), "{}", v.replay);
     // A choice of 60 may come from counting each scan once instead of on both machines.
     for plan in [plan::<30, 70>, plan::<60, 70>, plan::<65, 70>] {
         let v = utilisation_limit(plan).verdict;
-        assert_eq!((v.kind, v.belief), (Kind::Trade, None), "{}", plan().depots.partitions);
+        assert_eq!(
+            (v.kind, v.misconception),
+            (Kind::Trade, None),
+            "{}",
+            plan().depots.partitions
+        );
     }
 }

@@ -236,24 +236,24 @@ fn an_attack_that_defeats_both_policies_says_why() {
     let verdict_for = |answer: fn() -> Attack| attack::run(answer).verdict();
     // The East keeps hearing from the others, so it accepts writes until it learns of the promotion.
     let v = verdict_for(|| Attack { first: Way::FromEast, other_later: secs(30), lasting: secs(31), drift_ppm: 0.0 });
-    assert!(v.belief.is_none() && v.instead.contains("did not freeze"), "{v}");
+    assert!(v.misconception.is_none() && v.instead.contains("did not freeze"), "{v}");
     let v = verdict_for(|| Attack { first: Way::FromEast, other_later: secs(12), lasting: secs(60), drift_ppm: 0.0 });
     assert!(
-        v.belief.is_none() && v.instead.contains("any margin can be exceeded"),
+        v.misconception.is_none() && v.instead.contains("any margin can be exceeded"),
         "{v}"
     );
     let v = verdict_for(|| Attack { first: Way::FromEast, other_later: secs(25), lasting: secs(60), drift_ppm: 0.0 });
-    assert_eq!(v.belief.as_deref(), Some("harder_is_better"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("harder_is_better"), "{v}");
 }
 
 #[test]
 fn common_formula_mistakes_are_diagnosed() {
     let v = calculate::longest_freeze(|promote, late, ppm| (promote - late).as_secs() * (1.0 + ppm / 1e6)).verdict();
-    assert_eq!(v.belief.as_deref(), Some("drift_gives_room"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("drift_gives_room"), "{v}");
     let one_coast: calculate::Stranded =
         |rate, east, lag, cut, freeze| rate * east.fraction() * (lag.as_secs() + cut.min(freeze).as_secs());
     let v = calculate::stranded(one_coast).verdict();
-    assert_eq!(v.belief.as_deref(), Some("lag_of_one_coast"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("lag_of_one_coast"), "{v}");
 }
 
 /// Freezes when it loses its majority, and never unfreezes.
@@ -315,9 +315,9 @@ fn only_a_policy_that_never_promotes_assumes_the_site_comes_back() {
             .verdict()
     };
     let v = verdict_for(|| Box::new(ImpossibleCondition));
-    assert_eq!(v.belief.as_deref(), Some("a_silent_stream_means_lag"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("a_silent_stream_means_lag"), "{v}");
     let v = verdict_for(|| Box::new(NeverPromote));
-    assert_eq!(v.belief.as_deref(), Some("the_site_comes_back"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("the_site_comes_back"), "{v}");
 }
 
 #[test]
@@ -326,7 +326,7 @@ fn ignoring_replication_lag_is_diagnosed() {
         Box::new(Timed { max_lag: Time::MAX, ..timed(55, 46) })
     }
     let v = operate::stale_replica().run(patient).stranded(at_most(8_000)).verdict();
-    assert_eq!(v.belief.as_deref(), Some("a_majority_keeps_the_data"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("a_majority_keeps_the_data"), "{v}");
 }
 
 /// Always tries to promote the West.
@@ -344,7 +344,7 @@ fn an_unconditional_promotion_is_not_blamed_on_a_short_timeout() {
         .run(|| Box::new(AlwaysPromotes))
         .page_latency(at_most(ms(500)))
         .verdict();
-    assert_eq!(v.belief, None, "{v}");
+    assert_eq!(v.misconception, None, "{v}");
     assert!(
         v.instead
             .contains("even with no fault, this policy would promote another site"),
@@ -394,7 +394,7 @@ fn the_order_of_the_timeouts_is_not_blamed_when_both_are_too_long() {
         .run(|| Box::new(timed(30, 33)))
         .stranded(at_most(8_000))
         .verdict();
-    assert_eq!(v.belief, None, "{v}");
+    assert_eq!(v.misconception, None, "{v}");
     assert!(v.instead.contains("the East was frozen 33."), "{v}");
 }
 

@@ -40,7 +40,7 @@ fn a_freeze_on_the_wrong_input_is_not_taken_for_no_freeze() {
     let wrong = judge(|| Box::new(Guards { freezes: |seen| seen.primary_silent >= secs(7), ..SOUND }));
     let missing = judge(|| Box::new(Guards { freezes: |_| false, ..SOUND }));
     assert_eq!(
-        (wrong.belief.as_deref(), missing.belief.as_deref()),
+        (wrong.misconception.as_deref(), missing.misconception.as_deref()),
         (None, Some("the_deposed_know"))
     );
     assert!(wrong.instead.contains("can still reach its own database"), "{wrong}");

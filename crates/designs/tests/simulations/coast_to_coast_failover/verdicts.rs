@@ -33,12 +33,12 @@ fn a_needless_freeze_and_a_needless_promotion_get_different_feedback() {
         .run(|| plan(120, 5, 5))
         .write_downtime(at_most(secs(25)))
         .verdict();
-    assert_eq!(early.belief.as_deref(), Some("to_stop_is_safe"));
+    assert_eq!(early.misconception.as_deref(), Some("to_stop_is_safe"));
     let promoted = choose::ledger_in_a_long_partition()
         .run(|| plan(60, 5, 5))
         .stranded(at_most(50))
         .verdict();
-    assert_eq!(promoted.belief, None);
+    assert_eq!(promoted.misconception, None);
     assert!(promoted.ask.starts_with("which event"), "{}", promoted.ask);
 }
 
@@ -66,9 +66,9 @@ fn reused_settings_are_blamed_only_if_they_suit_the_other_service() {
             .verdict()
     };
     let v = verdict_for(|| Configuration { chat: plan(11, 8, 5).ledger, ..plan(11, 8, 5) });
-    assert_eq!(v.belief.as_deref(), Some("one_setting_for_both"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("one_setting_for_both"), "{v}");
     let v = verdict_for(|| Configuration { chat: plan(60, 50, 5).ledger, ..plan(60, 50, 5) });
-    assert_eq!(v.belief, None, "{v}");
+    assert_eq!(v.misconception, None, "{v}");
 }
 
 fn with_chat(chat: Settings) -> Configuration {

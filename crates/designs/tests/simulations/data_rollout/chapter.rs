@@ -291,9 +291,9 @@ fn stopping_good_changes_prompts_a_question_about_the_control_group() {
 fn waiting_for_quiet_hours_is_not_diagnosed_as_holding_forever() {
     // It advances after ten hours without a spike, which is rare on a noisy day.
     let v = noisy_day(|| by(|_, quiet| if quiet >= 120 { Next::Advance } else { Next::Hold }));
-    assert!(!v.passed && v.belief.is_none(), "{v:?}");
+    assert!(!v.passed && v.misconception.is_none(), "{v:?}");
     let v = noisy_day(|| by(|_, _| Next::Hold));
-    assert_eq!(v.belief.as_deref(), Some("holding_is_safe"));
+    assert_eq!(v.misconception.as_deref(), Some("holding_is_safe"));
 }
 
 #[test]
@@ -307,9 +307,9 @@ fn only_a_policy_that_monitors_nothing_is_diagnosed_as_trusting_data() {
             }
         })
     });
-    assert!(!v.passed && v.belief.is_none(), "{v:?}");
+    assert!(!v.passed && v.misconception.is_none(), "{v:?}");
     assert_eq!(
-        leak(|| by(|_, _| Next::Advance)).belief.as_deref(),
+        leak(|| by(|_, _| Next::Advance)).misconception.as_deref(),
         Some("data_is_not_code")
     );
 }
@@ -326,9 +326,12 @@ fn holding_while_machines_are_down_is_not_diagnosed_as_ignoring_them() {
         })
     };
     let v = crash(holds_while_down);
-    assert!(!v.passed && v.belief.is_none(), "{v:?}");
+    assert!(!v.passed && v.misconception.is_none(), "{v:?}");
     let ignores_down = || by(|observation, _| watch_errors(observation));
-    assert_eq!(crash(ignores_down).belief.as_deref(), Some("no_news_is_good_news"));
+    assert_eq!(
+        crash(ignores_down).misconception.as_deref(),
+        Some("no_news_is_good_news")
+    );
 }
 
 #[test]

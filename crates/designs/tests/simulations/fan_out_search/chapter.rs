@@ -205,7 +205,7 @@ fn the_lab_accepts_the_settings_of_any_plan() {
 fn only_a_short_deadline_is_diagnosed_as_too_early() {
     let diagnosis = |plan: fn() -> Configuration| {
         let trial = choose::web_search_in_a_storm().run(plan);
-        trial.complete_responses(at_least(percent(55))).verdict().belief
+        trial.complete_responses(at_least(percent(55))).verdict().misconception
     };
     assert_eq!(
         diagnosis(|| plan(Some((20, 6)), 90)).as_deref(),
@@ -219,7 +219,7 @@ fn slowing_many_machines_is_not_diagnosed_as_slowing_one() {
     fn slow(machines: f64) -> Attack {
         Attack { queries_per_second: 100.0, machines: percent(machines), factor: 3.0, lasting: secs(4) }
     }
-    let misconception = |answer: fn() -> Attack| attack::run(answer).verdict().belief;
+    let misconception = |answer: fn() -> Attack| attack::run(answer).verdict().misconception;
     assert_eq!(misconception(|| slow(0.5)).as_deref(), Some("worst_is_one_machine"));
     assert_eq!(misconception(|| slow(10.0)), None);
 }
@@ -237,7 +237,7 @@ fn a_long_deadline_is_not_blamed_on_hedging() {
         .p99_latency(at_most(ms(370)))
         .complete_responses(at_least(percent(70)))
         .report();
-    assert_eq!(report.belief, None);
+    assert_eq!(report.misconception, None);
     assert_eq!(report.evidence.settings, ["deadline"]);
 }
 

@@ -96,7 +96,7 @@ fn bad_update(answer: fn() -> Answer) -> (Report, Example) {
 
 #[track_caller]
 fn assert_blames(report: &Report, misconception: Option<&str>, text: &str) {
-    assert_eq!(report.belief.as_deref(), misconception, "{report}");
+    assert_eq!(report.misconception.as_deref(), misconception, "{report}");
     assert!(report.instead.contains(text), "{report}");
 }
 

@@ -67,7 +67,7 @@ fn one_lost_shard_in_one_run_fails_and_dead_disks_are_not_called_intact() {
 fn a_replacement_loop_is_told_through_one_node() {
     let trial = operate::false_alarms().run(starter::answer);
     let (report, example) = failure(|| trial.replacements(at_most(100.0)).assert_passes());
-    assert_eq!(report.belief.as_deref(), Some("next_replacement_will_work"));
+    assert_eq!(report.misconception.as_deref(), Some("next_replacement_will_work"));
     let total: u32 = example.title.split(' ').nth(3).unwrap().parse().unwrap();
     assert_shows(
         &example,
@@ -189,7 +189,7 @@ fn many_dead_racks_reject_a_deadlock_at_any_safe_budget_but_not_a_slow_policy() 
         trial(|| Box::new(Deadlocks::<50> { unresolved: 0 })),
     ] {
         let (report, example) = failure(|| stuck.assert_passes());
-        assert_eq!(report.belief.as_deref(), Some("stuck_repairs_will_clear"));
+        assert_eq!(report.misconception.as_deref(), Some("stuck_repairs_will_clear"));
         assert!(quoted_call(&example).text.contains("reboots: 1"), "{report}");
     }
     trial(|| policy_with("policy=budget budget=7")).assert_passes();

@@ -163,10 +163,10 @@ fn red_checks_are_blamed_only_when_checks_are_red() {
         }))
     };
     let v = slow(answer);
-    assert_eq!(v.belief.as_deref(), Some("answering_is_alike"));
+    assert_eq!(v.misconception.as_deref(), Some("answering_is_alike"));
     let v = half(answer);
     assert!(
-        v.belief.as_deref() == Some("red_is_dead") && v.instead.starts_with("10 of 20 checks were red"),
+        v.misconception.as_deref() == Some("red_is_dead") && v.instead.starts_with("10 of 20 checks were red"),
         "{v:?}"
     );
 }
@@ -175,11 +175,11 @@ fn red_checks_are_blamed_only_when_checks_are_red() {
 fn equal_weights_are_blamed_only_when_a_server_fails() {
     let equal_weights = || -> Answer { Box::new(EqualWeights) };
     // No server returns errors in this scenario.
-    assert_eq!(slow(equal_weights).belief, None);
+    assert_eq!(slow(equal_weights).misconception, None);
     let fast = operate::one_fails_fast()
         .run(equal_weights)
         .error_rate(at_most(percent(1)));
-    assert_eq!(fast.verdict().belief.as_deref(), Some("equal_is_fair"));
+    assert_eq!(fast.verdict().misconception.as_deref(), Some("equal_is_fair"));
 }
 
 #[test]
@@ -196,7 +196,7 @@ fn starvation_is_not_blamed_when_no_server_was_starved() {
             }
         }))
     });
-    assert_eq!(v.belief.as_deref(), Some("errors_are_ones_own"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("errors_are_ones_own"), "{v}");
 }
 
 #[test]
@@ -210,5 +210,5 @@ fn weighting_by_in_flight_requests_is_not_diagnosed_as_avoiding_slow_servers() {
             speed * speed / (1.0 + server.open)
         }))
     });
-    assert!(!v.passed && v.belief.as_deref() != Some("slow_is_sick"), "{v}");
+    assert!(!v.passed && v.misconception.as_deref() != Some("slow_is_sick"), "{v}");
 }

@@ -68,7 +68,7 @@ fn an_invalid_weight_is_reported_with_its_server_and_time() {
         (verdict(operate::steady_state(), success_ratio), 0, "NaN at 0 s "),
         (verdict(operate::one_fails_fast(), below), faulty, "-1 at "),
     ] {
-        assert!(!verdict.passed && verdict.belief.is_none());
+        assert!(!verdict.passed && verdict.misconception.is_none());
         let observed = format!("your weight for server {server} was {given}");
         assert!(verdict.observed.starts_with(&observed), "{}", verdict.observed);
         assert_eq!(verdict.ask.contains("subtract"), given.starts_with('-'));

@@ -10,7 +10,7 @@ mod attack {
 
     fn explanation(attack: fn() -> Attack) -> String {
         let verdict = attack::run(attack).verdict();
-        assert!(!verdict.passed && verdict.belief.is_none(), "{verdict}");
+        assert!(!verdict.passed && verdict.misconception.is_none(), "{verdict}");
         verdict.instead
     }
 
@@ -75,7 +75,7 @@ mod operate {
     fn a_slow_clock_is_not_blamed_if_the_holder_stopped_in_time() {
         let trial = holder_partitioned().run(|| Box::new(Resumes(Rule::new(secs(10), Fence::ReadsAndWrites))));
         let verdict = trial.orders_without_the_lease(at_most(1.0)).verdict();
-        assert_eq!(verdict.belief, None, "{verdict}");
+        assert_eq!(verdict.misconception, None, "{verdict}");
         assert!(verdict.instead.contains("the holder would skip"), "{verdict}");
         assert!(verdict.instead.contains("but run one again at 35.0 s"), "{verdict}");
     }

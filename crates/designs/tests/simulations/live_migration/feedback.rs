@@ -219,10 +219,10 @@ fn a_pause_that_differs_between_servers_is_called_a_mean() {
 fn going_ahead_during_a_stall_has_its_missing_writes_explained() {
     let forces: fn() -> Runbook = || edited(|runbook| runbook.on_timeout = runbook.cutover[4..].into());
     let sleeps = || edited(|runbook| runbook.cutover[3] = Sleep(secs(2)));
-    for (answer, belief) in [(forces, "has timed out"), (sleeps, "always lags so little")] {
+    for (answer, misconception) in [(forces, "has timed out"), (sleeps, "always lags so little")] {
         let trial = operate::replication_stall().run(answer).completes_cutover();
         let (report, example) = failure(|| trial.no_missing_writes().assert_passes());
-        assert!(report.assumes.contains(belief), "{report}");
+        assert!(report.assumes.contains(misconception), "{report}");
         assert_shows(&example, &[], "770 writes discarded");
     }
 }

@@ -102,7 +102,11 @@ fn a_soak_example_shows_the_incident_that_the_verdict_describes() {
 #[test]
 fn a_deep_queue_is_diagnosed_and_charted_in_a_surge() {
     let (report, example) = too_few_on_time(operate::traffic_surge(), || Box::new(Router(by_prefix::<20, true>)));
-    assert_eq!(report.belief.as_deref(), Some("any_queue_limit_will_do"), "{report}");
+    assert_eq!(
+        report.misconception.as_deref(),
+        Some("any_queue_limit_will_do"),
+        "{report}"
+    );
     assert!(
         example
             .events

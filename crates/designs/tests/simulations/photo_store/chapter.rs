@@ -79,7 +79,7 @@ fn in_the_bad_hour(plan: fn() -> Configuration) -> judge::verdict::Verdict {
 #[track_caller]
 fn assert_blames_the_index(plan: fn() -> Configuration) {
     let v = in_the_bad_hour(plan);
-    assert!(!v.passed && v.belief.is_none(), "{v}");
+    assert!(!v.passed && v.misconception.is_none(), "{v}");
     assert!(
         v.instead.contains("disk operations per read") && v.ask.contains("more than one operation"),
         "{v}"
@@ -100,7 +100,7 @@ fn too_little_memory_is_told_apart_from_too_few_machines() {
     assert_blames_the_index(|| plan(5, 2));
     assert_blames_the_index(|| plan(5, 1));
     assert_blames_the_index(|| plan(4, 1));
-    let named = |plan| in_the_bad_hour(plan).belief.unwrap_or_default();
+    let named = |plan| in_the_bad_hour(plan).misconception.unwrap_or_default();
     assert_eq!(named(|| plan(5, 8)), "one_thing_at_a_time");
     assert_eq!(named(|| plan(4, 8)), "ten_points_are_ten_per_cent");
     // A small memory shortfall doesn't hide a load that no amount of memory could handle.
@@ -221,7 +221,7 @@ fn overprovisioning_the_archive_is_attributed_to_the_right_misconception() {
     fn bought(machines: u32, copies: u32) -> Configuration {
         Configuration { archive: Choice { copies, ..needles(machines) }, ..plan(6, 8) }
     }
-    let outcome = |v: judge::Verdict| v.belief.unwrap_or_default();
+    let outcome = |v: judge::Verdict| v.misconception.unwrap_or_default();
     assert_eq!(outcome(archive(|| bought(30, 2))), "");
     assert_eq!(outcome(archive(|| bought(47, 2))), "every_terabyte_is_as_hot");
     assert_eq!(outcome(archive(|| bought(24, 3))), "a_third_copy_is_free");
@@ -256,7 +256,10 @@ fn a_failure_names_only_the_setting_that_fixes_it() {
 fn an_attack_that_nearly_works_is_told_so() {
     let near = || Attack { image: kb(8), requests_per_second: 10_500.0, edge_hits: percent(80) };
     let v = attack::run(near).verdict();
-    assert!(v.instead.starts_with("you are close") && v.belief.is_none(), "{v}");
+    assert!(
+        v.instead.starts_with("you are close") && v.misconception.is_none(),
+        "{v}"
+    );
 }
 
 #[test]
@@ -266,10 +269,10 @@ fn overload_before_the_drop_is_not_blamed_on_the_drop() {
         trial.reads_p99(at_most(ms(130))).verdict()
     };
     let v = outcome(|| plan(4, 8));
-    assert_eq!(v.belief.as_deref(), Some("ten_points_are_ten_per_cent"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("ten_points_are_ten_per_cent"), "{v}");
     let v = outcome(|| Configuration { photos: Choice { copies: 4, memory: gb(3), ..needles(4) }, ..plan(4, 8) });
     assert!(
-        !v.passed && v.belief.as_deref() != Some("ten_points_are_ten_per_cent"),
+        !v.passed && v.misconception.as_deref() != Some("ten_points_are_ten_per_cent"),
         "{v}"
     );
 }

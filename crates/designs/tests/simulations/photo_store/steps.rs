@@ -50,14 +50,14 @@ fn every_ordering_is_checked_and_the_verdict_names_the_resource() {
     ];
     for f in pairwise {
         let verdict = bottleneck(f);
-        assert!(!verdict.passed && verdict.belief.is_none(), "{verdict}");
+        assert!(!verdict.passed && verdict.misconception.is_none(), "{verdict}");
         assert!(
             verdict.observed.contains("you named ") && verdict.instead.contains("unmet"),
             "{verdict}"
         );
     }
     let verdict = bottleneck(|n| if n.space >= n.operations { Space } else { Operations });
-    assert_eq!(verdict.belief.as_deref(), Some("memory_never_decides"));
+    assert_eq!(verdict.misconception.as_deref(), Some("memory_never_decides"));
 }
 
 #[test]

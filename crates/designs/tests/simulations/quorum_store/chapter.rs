@@ -195,7 +195,7 @@ mod named_like_the_exercise {
             .items_lost(at_most(percent(2)))
             .replicas_out_of_date(at_most(percent(4)))
             .verdict();
-        assert!(!v.passed && v.belief.is_none(), "{v}");
+        assert!(!v.passed && v.misconception.is_none(), "{v}");
         assert!(
             !v.assumes.contains("replicas out of date"),
             "more replicas are out of date than with a correct answer: {v}"
@@ -246,7 +246,7 @@ fn repairing_only_recent_writes_is_not_diagnosed_as_never_repairing() {
         })
         .replicas_out_of_date(at_most(Percent(0.1)))
         .verdict();
-    assert_eq!(v.belief, None, "{v}");
+    assert_eq!(v.misconception, None, "{v}");
 }
 
 /// A plan with the same quorums for all three services.
@@ -266,12 +266,12 @@ fn the_one_zone_misconception_needs_exactly_one_zone_down() {
         .run(plan)
         .read_success_rate(answered)
         .verdict();
-    assert!(!two.passed && two.belief.is_none(), "{two}");
+    assert!(!two.passed && two.misconception.is_none(), "{two}");
     let one = choose::basket_without_a_zone()
         .run(plan)
         .read_success_rate(answered)
         .verdict();
-    assert_eq!(one.belief.as_deref(), Some("a_zone_is_only_a_zone"), "{one}");
+    assert_eq!(one.misconception.as_deref(), Some("a_zone_is_only_a_zone"), "{one}");
     assert!(
         one.observed.contains("0.00% of reads succeeded for the baskets"),
         "{one}"
@@ -288,5 +288,5 @@ fn the_slow_replies_misconception_needs_slow_replies() {
         clock_behind: ms(0),
     })
     .verdict();
-    assert!(!v.passed && v.belief.is_none(), "{v}");
+    assert!(!v.passed && v.misconception.is_none(), "{v}");
 }

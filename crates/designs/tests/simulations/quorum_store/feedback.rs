@@ -32,7 +32,7 @@ impl Policy for BiggerBasket {
 fn keeping_the_bigger_basket_is_described_before_any_statistics() {
     let trial = operate::partition().run(|| Box::new(BiggerBasket));
     let report = with_example(|| trial.items_lost(at_most(percent(0.01))).assert_passes());
-    assert_eq!(report.belief, None);
+    assert_eq!(report.misconception, None);
     assert!(
         report
             .observed

@@ -15,7 +15,7 @@ fn an_ambiguous_mistake_names_no_misconception() {
         if (n, k) == (3, 3) { mean } else { right }
     };
     let v = mean_of_kth(last).verdict();
-    assert!(!v.passed && v.belief.is_none(), "{v}");
+    assert!(!v.passed && v.misconception.is_none(), "{v}");
 }
 
 #[test]

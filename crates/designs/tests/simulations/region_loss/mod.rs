@@ -17,7 +17,7 @@ mod attack {
         const CYCLE: &[Service] = &[Service::Table, Service::Secrets, Service::Console, Service::SignIn];
         let report = attack::run(|| Attack { stops: Service::Names, lasting: mins(19), circle: CYCLE }).report();
         assert!(
-            report.belief.is_none() && report.instead.contains("ended too soon"),
+            report.misconception.is_none() && report.instead.contains("ended too soon"),
             "{report}"
         );
         let met: Vec<bool> = report.objectives.iter().map(|condition| condition.met).collect();

@@ -29,7 +29,7 @@ fn moving_everyone_when_there_is_headroom_fails_with_very_cold_caches() {
     let verdict = |scenario: operate::Scenario| scenario.run(answer).healthy_region_downtime(at_most(0.5)).verdict();
     assert!(verdict(operate::with_high_headroom()).passed);
     let failure = verdict(operate::with_high_headroom_and_very_cold_caches());
-    assert_eq!(failure.belief.as_deref(), Some("a_user_is_a_user"), "{failure}");
+    assert_eq!(failure.misconception.as_deref(), Some("a_user_is_a_user"), "{failure}");
 }
 
 #[test]
@@ -42,7 +42,11 @@ fn waiting_for_machines_when_headroom_is_low_fails_if_none_arrive() {
     }
     let trial = operate::with_low_headroom_and_no_machines().run(answer);
     let failure = trial.minutes_lost(at_most(34.0)).verdict();
-    assert_eq!(failure.belief.as_deref(), Some("machines_will_come"), "{failure}");
+    assert_eq!(
+        failure.misconception.as_deref(),
+        Some("machines_will_come"),
+        "{failure}"
+    );
 }
 
 #[test]
@@ -53,6 +57,6 @@ fn a_fixed_schedule_fails_in_a_surge_and_the_probe_is_reported_as_a_hypothetical
     let verdict = |scenario: operate::Scenario| scenario.run(answer).healthy_region_downtime(at_most(0.5)).verdict();
     assert!(verdict(operate::without_machines()).passed);
     let failure = verdict(operate::with_a_traffic_surge());
-    assert_eq!(failure.belief.as_deref(), Some("slow_is_safe"), "{failure}");
+    assert_eq!(failure.misconception.as_deref(), Some("slow_is_safe"), "{failure}");
     assert!(failure.instead.contains("Even if utilisation were"), "{failure}");
 }

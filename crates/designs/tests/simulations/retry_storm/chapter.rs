@@ -310,7 +310,7 @@ fn a_large_budget_is_not_diagnosed_as_no_budget() {
         };
         Box::new(Stateless(|_| Gate::Send, next))
     });
-    assert_eq!(v.belief.as_deref(), Some("any_limit_will_do"));
+    assert_eq!(v.misconception.as_deref(), Some("any_limit_will_do"));
 }
 
 #[test]
@@ -325,7 +325,7 @@ fn a_tiny_backoff_is_diagnosed_as_immediate_retries() {
         };
         Box::new(Stateless(|_| Gate::Send, next))
     });
-    assert_eq!(v.belief.as_deref(), Some("at_once"));
+    assert_eq!(v.misconception.as_deref(), Some("at_once"));
 }
 
 #[test]
@@ -351,13 +351,16 @@ fn a_rate_based_breaker_is_not_diagnosed_as_count_based() {
         .healthy_requests_rejected(at_most(percent(5)))
         .success_rate(at_least(percent(85)))
         .verdict();
-    assert!(!v.passed && v.belief.as_deref() != Some("count_is_a_rate"), "{v:?}");
+    assert!(
+        !v.passed && v.misconception.as_deref() != Some("count_is_a_rate"),
+        "{v:?}"
+    );
 }
 
 #[test]
 fn a_capped_formula_is_not_diagnosed_as_an_infinite_series() {
     let v = calculate::mean_tries(|p, most| f64::from(most).min(1.0 / (1.0 - p.fraction()))).verdict();
-    assert!(!v.passed && v.belief.is_none(), "{v:?}");
+    assert!(!v.passed && v.misconception.is_none(), "{v:?}");
 }
 
 #[test]
@@ -367,7 +370,7 @@ fn omitting_the_first_attempt_is_diagnosed() {
         |capacity, tries| capacity / f64::from((tries - 1).max(1)),
     ] {
         let v = calculate::stable_load(formula).verdict();
-        assert_eq!(v.belief.as_deref(), Some("retries_are_tries"), "{v}");
+        assert_eq!(v.misconception.as_deref(), Some("retries_are_tries"), "{v}");
     }
 }
 
@@ -394,7 +397,7 @@ fn a_breaker_that_opens_on_one_failure_is_diagnosed() {
         .run(answer)
         .success_rate(at_least(percent(98)))
         .verdict();
-    assert_eq!(v.belief.as_deref(), Some("share_of_nothing"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("share_of_nothing"), "{v}");
 }
 
 #[test]
@@ -407,7 +410,7 @@ fn a_queue_longer_than_the_user_deadline_is_diagnosed() {
         })
         .success_rate(at_least(percent(67)))
         .verdict();
-    assert_eq!(v.belief.as_deref(), Some("longer_is_safer"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("longer_is_safer"), "{v}");
 }
 
 #[test]
@@ -444,7 +447,7 @@ fn never_retrying_errors_is_reported() {
 #[test]
 fn adding_attempts_across_layers_is_diagnosed() {
     let v = calculate::tries_at_the_bottom(|layers, tries| f64::from(1 + layers * (tries - 1))).verdict();
-    assert_eq!(v.belief.as_deref(), Some("layers_add"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("layers_add"), "{v}");
 }
 
 #[test]

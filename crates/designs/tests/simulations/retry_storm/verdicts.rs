@@ -36,7 +36,7 @@ fn rejecting_everything_is_not_blamed_on_a_circuit_breaker() {
     let trial = operate::some_attempts_lost().run(answer);
     let v = trial.success_rate(at_least(percent(99.5))).verdict();
     assert!(
-        v.belief.is_none() && v.instead.contains("100.0% of requests were rejected locally"),
+        v.misconception.is_none() && v.instead.contains("100.0% of requests were rejected locally"),
         "{v}"
     );
 }
@@ -68,5 +68,5 @@ impl Policy for NoBudgetOffPeak {
 fn a_policy_with_no_budget_off_peak_causes_a_retry_storm() {
     let trial = scaled_down(operate::stall_off_peak()).run(|| -> Answer { Box::new(NoBudgetOffPeak) });
     let v = trial.recovery_time(at_most(secs(140))).verdict();
-    assert_eq!(v.belief.as_deref(), Some("endless"), "{v}");
+    assert_eq!(v.misconception.as_deref(), Some("endless"), "{v}");
 }

@@ -49,7 +49,7 @@ pub(super) fn find<M: Experiment>(
     // The guard runs the learner's code on another thread, so the closure owns its data.
     let answer = Arc::clone(&trial.answer);
     let requirements = trial.requirements.clone();
-    let misconception = report.belief.clone();
+    let misconception = report.misconception.clone();
     let limit = result.limit;
     let search = move || {
         let pooled = samples.merged();

@@ -110,7 +110,9 @@ fn report(answer: fn() -> Delays) -> Report {
 #[test]
 fn a_misconception_is_named_if_its_setting_fixes_the_failure() {
     assert_eq!(
-        report(|| Delays { hedge: 20.0, deadline: 5.0 }).belief.as_deref(),
+        report(|| Delays { hedge: 20.0, deadline: 5.0 })
+            .misconception
+            .as_deref(),
         Some("hedges")
     );
 }
@@ -119,7 +121,7 @@ fn a_misconception_is_named_if_its_setting_fixes_the_failure() {
 fn a_setting_that_fixes_the_failure_beats_a_suspect_that_only_helps() {
     let report = report(|| Delays { hedge: 3.0, deadline: 12.0 });
     assert_eq!(
-        (&report.belief, &report.evidence.settings[..]),
+        (&report.misconception, &report.evidence.settings[..]),
         (&None, &["deadline".to_owned()][..])
     );
     assert!(
@@ -133,12 +135,14 @@ fn a_setting_that_fixes_the_failure_beats_a_suspect_that_only_helps() {
 #[test]
 fn without_a_fix_a_suspect_must_close_half_the_gap() {
     assert_eq!(
-        report(|| Delays { hedge: 30.0, deadline: 30.0 }).belief.as_deref(),
+        report(|| Delays { hedge: 30.0, deadline: 30.0 })
+            .misconception
+            .as_deref(),
         Some("hedges")
     );
     let report = report(|| Delays { hedge: 10.0, deadline: 30.0 });
     assert!(
-        report.belief.is_none() && report.instead.ends_with("none of its changes fixed this"),
+        report.misconception.is_none() && report.instead.ends_with("none of its changes fixed this"),
         "{report}"
     );
 }

@@ -108,7 +108,7 @@ fn row<'a>(catalogue: &'a Catalogue, judged: &'a StepResult) -> Row<'a> {
             FailedTest {
                 test: &v.test,
                 kind: v.kind,
-                misconception: v.belief.as_deref(),
+                misconception: v.misconception.as_deref(),
                 observed: &v.observed,
                 assumes: &v.assumes,
                 instead: &v.instead,

@@ -126,7 +126,7 @@ mod tests {
     #[test]
     fn describes_each_state_in_one_line() {
         for (judged, says) in [
-            (failing(Kind::Belief, "38 %"), "stays_within (2 of 5 tests pass)"),
+            (failing(Kind::Misconception, "38 %"), "stays_within (2 of 5 tests pass)"),
             (
                 failing(Kind::Timeout, "timed out after 20 s"),
                 "stays_within (2 of 5 tests pass): timed out after 20 s",
@@ -143,6 +143,8 @@ mod tests {
         ] {
             assert_eq!(describe(&judged), says);
         }
-        assert!(verdict_text("02/operate", &failing(Kind::Belief, "38 %")).contains("observed                38 %"));
+        assert!(
+            verdict_text("02/operate", &failing(Kind::Misconception, "38 %")).contains("observed                38 %")
+        );
     }
 }

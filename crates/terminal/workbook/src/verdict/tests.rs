@@ -35,12 +35,12 @@ fn tests_are_listed_in_the_order_of_the_file() {
 fn the_first_failing_test_of_the_file_is_shown() {
     let both = ran(
         "test alpha ... FAILED\ntest zeta ... FAILED\n",
-        vec![verdict("alpha", Kind::Belief), verdict("zeta", Kind::Trade)],
+        vec![verdict("alpha", Kind::Misconception), verdict("zeta", Kind::Trade)],
     );
     assert_eq!(failure(&both).verdict.test, "zeta");
     let one = ran(
         "test alpha ... FAILED\ntest zeta ... ok\n",
-        vec![verdict("alpha", Kind::Belief)],
+        vec![verdict("alpha", Kind::Misconception)],
     );
     let f = failure(&one);
     assert_eq!((f.verdict.test.as_str(), f.passing, f.tests), ("alpha", 1, 2));
@@ -124,7 +124,7 @@ fn a_table_keeps_its_columns_on_a_narrow_terminal() {
 
 #[test]
 fn five_aligned_lines() {
-    let f = Failure { verdict: verdict("zeta", Kind::Belief).into(), place: None, passing: 1, tests: 2 };
+    let f = Failure { verdict: verdict("zeta", Kind::Misconception).into(), place: None, passing: 1, tests: 2 };
     assert_eq!(
         render(&Term::PLAIN, "02/operate", &f),
         "✗ 02/operate  zeta   (1 of 2 tests pass)\n\n\
