@@ -11,7 +11,7 @@ pub const LARGEST: usize = 1024 * 1024;
 /// Reads a file in UTF-8, or in UTF-16 with a byte order mark.
 ///
 /// # Errors
-/// An I/O error, or `InvalidData` with advice if the file is too large, or has another encoding or line ending.
+/// An I/O error, or `InvalidData` with advice if the file is too large or has another encoding.
 pub fn read(path: &Path) -> io::Result<String> {
     let mut bytes = Vec::new();
     // Reading one extra byte detects an oversized file, even an infinite one.
@@ -37,9 +37,9 @@ pub fn decode(bytes: Vec<u8>) -> Result<String, String> {
             index + 1
         ));
     }
-    // TOML and Rust would read it as one line, and report something else.
-    if text.contains('\r') && !text.contains('\n') {
-        return Err("the file has classic Mac line endings (CR); save it with LF or CRLF".into());
+    // TOML and Rust would read a file with classic Mac line endings as one line.
+    if !text.contains('\n') {
+        return Ok(text.replace('\r', "\n"));
     }
     Ok(text)
 }
@@ -117,8 +117,8 @@ mod tests {
     }
 
     #[test]
-    fn classic_mac_line_endings_are_named() {
-        assert!(decode(b"# a\rb = 2\r".to_vec()).unwrap_err().contains("LF or CRLF"));
+    fn classic_mac_line_endings_are_read() {
+        assert_eq!(decode(b"# a\rb = 2\r".to_vec()).unwrap(), "# a\nb = 2\n");
         assert_eq!(decode(b"# a\r\nb = 2\r\n".to_vec()).unwrap(), "# a\r\nb = 2\r\n");
     }
 

@@ -43,13 +43,3 @@ pub(crate) fn looks_at(grid: &Grid, frame: usize) -> Vec<Look> {
     }
     looks
 }
-
-/// Every cell's look in the last frame.
-pub(crate) fn final_looks(grid: &Grid) -> Vec<Look> {
-    looks_at(grid, usize::MAX)
-}
-
-/// How many cells have this look in the last frame.
-pub(crate) fn final_count(grid: &Grid, wanted: Look) -> usize {
-    final_looks(grid).into_iter().filter(|look| *look == wanted).count()
-}

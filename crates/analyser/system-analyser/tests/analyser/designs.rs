@@ -49,12 +49,17 @@ fn said(time: Time) -> String {
 
 #[test]
 fn photo_store_matches_at_both_hit_rates() {
-    use designs::photo_store::sizing::{DISKS, World, on_the_table};
+    use designs::photo_store::sizing::{DISKS, World, designs_in_brief};
     use designs::photo_store::system::{Pod, PodRun, steady};
-    let (world, choice) = (World::default(), on_the_table()[1]);
+    let (world, choice) = (World::default(), designs_in_brief()[1]);
     let disks = choice.machines * DISKS;
     for hit_rate in [world.hits, world.bad_hits()] {
-        let pod = Pod { world: World::default(), choice, lost: 0, phases: steady(hit_rate, secs(5), secs(60)) };
+        let pod = Pod {
+            world: World::default(),
+            choice,
+            machines_down: 0,
+            phases: steady(hit_rate, secs(5), secs(60)),
+        };
         let totals = PodRun::new(&pod, 1).finish().totals().swap_remove(1);
         // Each disk has a queue of its own, so each is a shard. An operation takes 3 to 17 ms.
         let service_time =
@@ -64,7 +69,7 @@ fn photo_store_matches_at_both_hit_rates() {
             "[component.disks]\nkind = \"store\"\nshards = {disks}\nreplicas = 1\nconcurrency = 1\nlatency = {service_time}\nprice = \"{price:.4} $ a month\""
         );
         let ours = system("99 % within 1 s", world.reads(hit_rate).round(), &components);
-        agree(in_steady_state(&ours), theirs(totals.readable(), &totals.times));
+        agree(in_steady_state(&ours), theirs(totals.readable(), &totals.latencies));
         near(flow::monthly(&ours), world.price(&choice).0, 1e-3);
     }
 }
@@ -108,7 +113,7 @@ fn the_search_with_and_without_a_storm() {
         let cell = Cell { storm, phases: vec![secs(1), end, end + secs(1)], ..Cell::default() };
         let rule = HedgeAfter { after: sim::ms(18), budget: judge::percent(100.0) };
         let totals = CellRun::new(&cell, Box::new(rule), 1).finish().totals().swap_remove(1);
-        theirs(totals.complete_share(), &totals.users)
+        theirs(totals.complete_share(), &totals.latencies)
     };
     // Partial responses cannot be described, so required calls give the success rate and optional ones the latency.
     let mut strict = ours.clone();
@@ -124,21 +129,21 @@ fn the_search_with_and_without_a_storm() {
 
 #[test]
 fn the_front_door_with_and_without_a_server_that_fails_fast() {
-    use designs::front_door::rules::{FewestOpen, Ties};
+    use designs::front_door::rules::{LeastConnections, Ties};
     use designs::front_door::system::{Fault as Broken, System as Door, SystemRun};
-    let door = Door { judged: (secs(5), secs(25)), end: secs(25), ..Door::default() };
+    let door = Door { measured_period: (secs(5), secs(25)), end: secs(25), ..Door::default() };
     let run = |faults| {
         let totals = SystemRun::new(
             &Door { faults, ..door.clone() },
-            &mut || Box::new(FewestOpen::new(Ties::Random)),
+            &mut || Box::new(LeastConnections::new(Ties::Random)),
             1,
         )
         .finish()
         .totals();
-        theirs(totals.served(), &totals.users)
+        theirs(totals.success_rate(), &totals.latencies)
     };
     // An error takes 1 ms, plus 1 ms on the network.
-    let (servers, concurrency, work) = (door.servers, door.slots, said(door.work));
+    let (servers, concurrency, work) = (door.servers, door.workers, said(door.service_time));
     let components = format!(
         "[component.servers]\nreplicas = {servers}\nconcurrency = {concurrency}\nlatency = {{ mean = {work} }}\nload_balancing = \"least connections\"\n[fault.fast]\ncomponent = \"servers\"\nreplicas = 1\nkind = \"failing\"\nlatency = \"2 ms\""
     );
@@ -150,21 +155,24 @@ fn the_front_door_with_and_without_a_server_that_fails_fast() {
 #[test]
 fn the_retry_storm_before_and_after_its_stall() {
     use designs::retry_storm::rules::RetryUpTo;
-    use designs::retry_storm::system::{System as Storm, SystemRun, Trouble};
+    use designs::retry_storm::system::{Slowdown, System as Storm, SystemRun};
     let baseline = Storm { end: secs(80), ..Storm::default() };
-    let (concurrency, work, timeout) = (baseline.slots, said(baseline.work), said(baseline.time_out));
+    let (concurrency, work, timeout) = (baseline.workers, said(baseline.service_time), said(baseline.timeout));
     for attempts in [1, 3] {
-        let run = |trouble, judged: (Time, Time)| {
+        let run = |slowdown, measured_period: (Time, Time)| {
             let totals = SystemRun::new(
-                &Storm { trouble, judged, ..baseline.clone() },
-                &mut || Box::new(RetryUpTo::at_once(attempts)),
+                &Storm { slowdown, measured_period, ..baseline.clone() },
+                &mut || Box::new(RetryUpTo::without_backoff(attempts)),
                 1,
             )
             .finish()
             .totals();
             (
-                theirs(totals.success(judged.0, judged.1), &totals.users),
-                totals.success(secs(70), secs(80)) > 0.9,
+                theirs(
+                    totals.success_rate(measured_period.0, measured_period.1),
+                    &totals.latencies,
+                ),
+                totals.success_rate(secs(70), secs(80)) > 0.9,
             )
         };
         let components = format!(
@@ -173,7 +181,7 @@ fn the_retry_storm_before_and_after_its_stall() {
         let ours = system("99 % within 3 s", baseline.rate, &components);
         agree(in_steady_state(&ours), run(None, (secs(10), secs(70))).0);
         let ((seen, recovery), (theirs, recovers)) =
-            (in_its_fault(&ours), run(Some(Trouble::STALL), (secs(10), secs(20))));
+            (in_its_fault(&ours), run(Some(Slowdown::STALL), (secs(10), secs(20))));
         agree(seen, theirs);
         assert_eq!([recovery.recovers(), recovers], [attempts == 1; 2]);
     }
