@@ -53,7 +53,7 @@ fn photo_store_matches_at_both_hit_rates() {
     use designs::photo_store::system::{Pod, PodRun, steady};
     let (world, choice) = (World::default(), designs_in_brief()[1]);
     let disks = choice.machines * DISKS;
-    for hit_rate in [world.hits, world.bad_hits()] {
+    for hit_rate in [world.hit_rate, world.bad_hour_hit_rate()] {
         let pod = Pod {
             world: World::default(),
             choice,
