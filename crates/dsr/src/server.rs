@@ -13,6 +13,7 @@ use std::net::{Ipv6Addr, TcpListener};
 use std::sync::Arc;
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
+use tokio::sync::Semaphore;
 
 /// The build status endpoint. `cargo learn` also uses it to recognise this server.
 pub const STATE: &str = "/__book/state";
@@ -22,8 +23,10 @@ const LOOPBACK_HOSTS: [&str; 3] = ["127.0.0.1", "localhost", "[::1]"];
 /// The URL of `origin.js`, which is added to pages requested through a loopback name other than 127.0.0.1.
 const ORIGIN_SCRIPT: &str = "/__book/origin.js";
 
-/// Maximum requests handled at once. A browser needs six, plus one per open page.
-const MAX_IN_FLIGHT: usize = 200;
+/// Further connections wait. A browser needs six, plus one per open page.
+const MAX_CONNECTIONS: usize = 200;
+/// Frees the connection of a client that has stopped reading. It allows for a long poll, or a slow forwarded port.
+const CONNECTION_TIMEOUT: Duration = Duration::from_secs(300);
 /// Browsers send the cookies of every other project on localhost, so this is generous.
 const MAX_HEADER_BYTES: usize = 256 * 1024;
 const HEADER_TIMEOUT: Duration = Duration::from_secs(10);
@@ -70,10 +73,7 @@ pub fn spawn(
     allowed_hosts: Vec<String>,
     handler: impl Fn(&Uri) -> Response + Send + Sync + 'static,
 ) -> io::Result<JoinHandle<()>> {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .max_blocking_threads(MAX_IN_FLIGHT)
-        .build()?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
     listener.set_nonblocking(true)?;
     let listener = runtime.block_on(async { tokio::net::TcpListener::from_std(listener) })?;
     let respond = Arc::new(move |request: Request<()>| route(&request, &allowed_hosts, &handler));
@@ -93,10 +93,16 @@ async fn accept(listener: tokio::net::TcpListener, respond: Arc<dyn Fn(Request<(
         .max_buf_size(MAX_HEADER_BYTES);
     // `cargo learn` reads until the connection closes.
     http.keep_alive(false).half_close(true);
+    let permits = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     loop {
+        let permit = Arc::clone(&permits).acquire_owned().await;
         // Browsers routinely disconnect at any point, so ignore errors.
         if let Ok((connection, _)) = listener.accept().await {
-            tokio::spawn(http.serve_connection(TokioIo::new(connection), service.clone()));
+            let serving = http.serve_connection(TokioIo::new(connection), service.clone());
+            tokio::spawn(async move {
+                let _ = tokio::time::timeout(CONNECTION_TIMEOUT, serving).await;
+                drop(permit);
+            });
         }
     }
 }

@@ -111,7 +111,7 @@ const driver = {
   reopen: question => send({ hide: question }),
   reopenAll: () => send('reopen'),
   get projectorUrl() {
-    return latest?.instructor?.projector_url ?? '';
+    return latest?.instructor?.projector_url ?? '/wall';
   },
   /** @param {HTMLElement} element */
   mountControls(element) {

@@ -217,7 +217,9 @@ fn a_clone_is_recognised_in_either_layout() {
 fn a_history_that_is_not_utf8_is_an_error_and_replaces_nothing() {
     let (home, office) = (fresh(), fresh());
     home.write(OPERATE, "mine\n");
-    let history = "exercises/01-a/kept/history.txt";
+    // It is imported after the answer.
+    home.write("exercises/02-b/DECISIONS.md", "notes\n");
+    let history = "exercises/02-b/kept/history.txt";
     home.write(history, "");
     std::fs::write(home.learner_path(history), b"\xff").unwrap();
     let (before, from) = (office.files(), home.learner_path(""));

@@ -1,6 +1,7 @@
 //! Reads zip archives from untrusted sources, with a size limit and path validation.
 
 use anyhow::{Context, Result, bail, ensure};
+use percent_encoding::{CONTROLS, percent_encode};
 use rawzip::time::{UtcDateTime, ZipDateTimeKind};
 use rawzip::{CompressionMethod, ZipArchive, ZipSliceEntry};
 use std::io;
@@ -11,7 +12,7 @@ const ENTRY_SIGNATURE: &[u8] = b"PK\x03\x04";
 
 /// Calls `visit` with each file's name, contents and modification time, unpacking at most `limit` bytes.
 ///
-/// The contents are an error if the entry is corrupted or too large, or its name is not a safe path in UTF-8.
+/// The contents are an error if the entry is corrupted or too large, or its name is not a safe path.
 pub fn for_each(
     bytes: &[u8],
     limit: usize,
@@ -33,22 +34,18 @@ pub fn for_each_unchecked(
     mut visit: impl FnMut(&str, Result<Vec<u8>>, SystemTime) -> Result<()>,
 ) -> Result<()> {
     let zip = ZipArchive::from_slice(bytes).ok().context(NOT_A_ZIP)?;
-    let entries: Vec<_> = zip.entries().collect::<Result<_, _>>().ok().context(NOT_A_ZIP)?;
     // A zip is read from its end, so in a truncated one the library may find a nested zip. Entries then precede it.
-    let start = entries.iter().map(|entry| entry.local_header_offset()).min();
-    let before = bytes
-        .get(..start.unwrap_or(zip.eocd_offset()).try_into()?)
-        .context(NOT_A_ZIP)?;
+    let mut start = zip.eocd_offset();
+    for entry in zip.entries() {
+        start = start.min(entry.ok().context(NOT_A_ZIP)?.local_header_offset());
+    }
+    let before = bytes.get(..start.try_into()?).context(NOT_A_ZIP)?;
     ensure!(!before.windows(4).any(|four| four == ENTRY_SIGNATURE), NOT_A_ZIP);
 
     let mut remaining = limit;
-    for entry in entries {
-        // The UTF-8 flag is ignored, because macOS and some learning management systems don't set it.
-        let decoded = str::from_utf8(entry.file_path().as_bytes());
-        let name = match decoded {
-            Ok(name) => name.replace('\\', "/"),
-            Err(_) => escaped(entry.file_path().as_bytes()),
-        };
+    for entry in zip.entries() {
+        let entry = entry?;
+        let name = name_of(entry.file_path().as_bytes());
         let name = name.trim_start_matches("./");
         // Skip directories and macOS Finder metadata.
         if name.is_empty() || name.ends_with('/') || name.starts_with("__MACOSX/") {
@@ -56,10 +53,6 @@ pub fn for_each_unchecked(
         }
         let size = usize::try_from(entry.uncompressed_size_hint())?;
         let mut read = || {
-            ensure!(
-                decoded.is_ok(),
-                "the name of the entry {name} is not UTF-8; rename it and recreate the zip"
-            );
             remaining = remaining
                 .checked_sub(size)
                 .with_context(|| format!("the contents exceed the {} MB limit", limit / 1_000_000))?;
@@ -75,6 +68,16 @@ pub fn for_each_unchecked(
     Ok(())
 }
 
+/// An entry's name, with forward slashes. The UTF-8 flag is ignored, because macOS and some learning management systems
+/// don't set it. Windows can use a code page that the zip doesn't name, so such a name is percent-encoded instead.
+fn name_of(path: &[u8]) -> String {
+    let name = match str::from_utf8(path) {
+        Ok(name) => name.to_owned(),
+        Err(_) => percent_encode(path, CONTROLS).to_string(),
+    };
+    name.replace('\\', "/")
+}
+
 fn contents(entry: &ZipSliceEntry, method: CompressionMethod, size: usize, name: &str) -> Result<Vec<u8>> {
     let contents = match method {
         CompressionMethod::STORE => Some(entry.data().to_vec()),
@@ -86,13 +89,6 @@ fn contents(entry: &ZipSliceEntry, method: CompressionMethod, size: usize, name:
     contents
         .filter(|contents| io::copy(&mut entry.verifying_reader(&contents[..]), &mut io::sink()).is_ok())
         .with_context(|| format!("the entry {name} is corrupted"))
-}
-
-/// Labels an entry whose name can't be decoded, so that its error is reported in the right folder: `M\x81ller/a.rs`.
-fn escaped(name: &[u8]) -> String {
-    let parts = name.split(|byte| b"/\\".contains(byte));
-    let parts: Vec<_> = parts.map(|part| part.escape_ascii().to_string()).collect();
-    parts.join("/")
 }
 
 /// Treats a local time as UTC, because a zip does not record its time zone.
@@ -187,8 +183,7 @@ mod tests {
         // The writer sets the flag only for names that aren't ASCII.
         let named = |name: &[u8]| list(&replace(stored(&[("M~~ller/a", b""), ("b", b"")]), b"M~~", name)).unwrap();
         assert_eq!(named("Mü".as_bytes()), ["Müller/a", "b"]);
-        let error = r"the name of the entry M\x81eller/a is not UTF-8; rename it and recreate the zip";
-        assert_eq!(named(b"M\x81e"), [error, "b"]);
+        assert_eq!(named(b"M\x81e"), ["M%81eller/a", "b"]);
     }
 
     #[test]

@@ -4,6 +4,7 @@ use cli_support::term::{Term, say};
 use std::env;
 use std::io::{self, Write};
 use std::ops::RangeInclusive;
+use std::path::Path;
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
 
@@ -37,7 +38,10 @@ fn chosen() -> Option<(Command, bool)> {
         Ok("" | "cat") => return None,
         // A shell would print an error where `less` isn't installed, as on most Windows machines.
         Ok("less") | Err(_) => (Command::new("less"), true),
-        Ok(line) => (shell(line), line.starts_with("less ")),
+        Ok(line) => {
+            let program = Path::new(line.split(' ').next().unwrap_or(line));
+            (shell(line), program.file_stem().is_some_and(|name| name == "less"))
+        }
     };
     pager.envs(SETTINGS.into_iter().filter(|(name, _)| env::var_os(name).is_none()));
     if let Ok(options) = env::var("LESS") {

@@ -121,7 +121,8 @@ fn read(session: &Session, packed: &packed::Packed, path: &Path) -> Result<Strin
             session.workspace.display_path(path)
         );
     };
-    Ok(String::from_utf8_lossy(&solution).into())
+    judge::text::decode(solution)
+        .map_err(|why| anyhow::anyhow!("cannot read {}: {why}", session.workspace.display_path(path)))
 }
 
 /// The paragraphs of a file's module comment, each on one line.

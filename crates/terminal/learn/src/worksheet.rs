@@ -150,9 +150,7 @@ fn import_file(session: &Session, entry: &Entry, file: &Path) -> Result<Outcome>
         .filter(|(id, first)| in_file(id).is_some_and(|i| i != *first));
     let other: Vec<&str> = other.map(|(id, _)| id.as_str()).collect();
     let not_asked = worksheet::commit_as(&mut wanted, entry, &own, old.as_ref());
-    let starter =
-        files::read_if_exists(&session.workspace.pristine(&entry.folder).join("worksheet.toml"))?.unwrap_or_default();
-    let starter = String::from_utf8_lossy(&starter);
+    let starter = workbook::read_text_or_empty(&session.workspace.pristine(&entry.folder).join("worksheet.toml"))?;
     // Prefer the learner's text, to keep their comments, then the starter's, which explains each question.
     let new = [&*existing_text, &*starter, &*text]
         .into_iter()

@@ -113,7 +113,8 @@ fn allowed(c: char) -> bool {
 
 /// The `type` of a failure with this kind of verdict.
 pub fn kind(kind: Kind) -> String {
-    format!("{kind:?}").to_lowercase()
+    let name = serde_json::to_value(kind).expect("a kind is serialisable");
+    name.as_str().expect("a kind is serialised as its name").into()
 }
 
 /// Flattens a report into properties. Each is named by its path in the JSON format, such as `objectives.0.value`.

@@ -69,8 +69,8 @@ pub(super) fn check(
     }
     let shown = format!("crates/designs/{}/{COMPARISONS_FILE}", entry.folder);
     let path = workspace.root.join(&shown);
-    let recorded = files::read_if_exists(&path)?.unwrap_or_default();
-    if String::from_utf8_lossy(&recorded).lines().eq(text.lines()) {
+    let recorded = workbook::read_text_or_empty(&path)?;
+    if recorded.lines().eq(text.lines()) {
         return Ok(CheckResult::default());
     }
     if accept {

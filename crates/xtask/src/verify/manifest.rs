@@ -1,7 +1,6 @@
 //! Validates `design.toml` and the exercise's and solution's `Cargo.toml`.
 
 use super::{Problem, hints};
-use crate::files;
 use crate::steps::{Catalogue, Entry};
 use crate::workspace::Workspace;
 use anyhow::Result;
@@ -95,8 +94,8 @@ fn references(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> R
         }
     }
     let path = workspace.root.join("data/sources.toml");
-    let text = files::read_if_exists(&path)?.unwrap_or_default();
-    match toml::from_str::<toml::Table>(&String::from_utf8_lossy(&text)) {
+    let text = workbook::read_text_or_empty(&path)?;
+    match toml::from_str::<toml::Table>(&text) {
         Ok(known) => out.extend(m.sources.iter().filter(|s| !known.contains_key(*s)).map(|s| {
             format!(
                 "design.toml, sources: {} has no {s:?}; add it there, or correct the key",
@@ -120,11 +119,11 @@ pub(super) fn packages(workspace: &Workspace, entry: &Entry, out: &mut Vec<Probl
         ("solutions", format!("{}-solution", m.slug)),
     ] {
         let path = workspace.root.join(directory).join(&entry.folder).join("Cargo.toml");
-        let Some(bytes) = files::read_if_exists(&path)? else {
+        if !path.exists() {
             continue; // already reported
-        };
+        }
         let shown = workspace.display_path(&path);
-        let table: toml::Table = match toml::from_str(&String::from_utf8_lossy(&bytes)) {
+        let table: toml::Table = match toml::from_str(&workbook::read_text(&path)?) {
             Ok(table) => table,
             Err(e) => {
                 out.push(format!(
@@ -173,10 +172,10 @@ pub(super) fn packages(workspace: &Workspace, entry: &Entry, out: &mut Vec<Probl
 /// Checks that the solution's test binary includes the exercise's test files.
 fn same_tests(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let path = workspace.root.join("solutions").join(&entry.folder).join("steps.rs");
-    let Some(text) = files::read_if_exists(&path)? else {
+    if !path.exists() {
         return Ok(()); // already reported
-    };
-    let text = String::from_utf8_lossy(&text);
+    }
+    let text = workbook::read_text(&path)?;
     for test in (0..entry.manifest.steps.len()).map(|i| entry.test(i)) {
         let source = format!("#[path = \"../../exercises/{}/tests/{test}.rs\"]", entry.folder);
         let lines: Vec<&str> = text.lines().map(str::trim).collect();

@@ -6,7 +6,6 @@ use super::margins::Margins;
 use super::sandbox::Sandbox;
 use super::{CheckResult, Problem, verdicts};
 use crate::answers;
-use crate::files;
 use crate::runner::Ran;
 use crate::steps::Entry;
 use crate::verdict::tests_in_order;
@@ -62,8 +61,8 @@ pub(super) fn read(workspace: &Workspace, entry: &Entry) -> Result<Vec<WrongAnsw
     let mut out = Vec::new();
     for i in 0..entry.manifest.steps.len() {
         let step = entry.test(i);
-        let source = files::read_if_exists(&workspace.exercise(&entry.folder).join(entry.tests(i)))?;
-        let tests = tests_in_order(&String::from_utf8_lossy(&source.unwrap_or_default()));
+        let source = workbook::read_text_or_empty(&workspace.exercise(&entry.folder).join(entry.tests(i)))?;
+        let tests = tests_in_order(&source);
         for path in rust_files(&base.join(&step)) {
             let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
             let head = Header::of(&workbook::read_text(&path)?);

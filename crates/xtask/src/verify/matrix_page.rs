@@ -17,9 +17,9 @@ pub(super) fn accept(workspace: &Workspace, entry: &Entry) -> Result<()> {
 /// Checks that the page is up to date.
 pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
     let path = file(workspace, entry);
-    let there = files::read_if_exists(&path)?.unwrap_or_default();
+    let there = workbook::read_text_or_empty(&path)?;
     // Ignore differences in line endings.
-    if String::from_utf8_lossy(&there).replace("\r\n", "\n") != page(workspace, entry)? {
+    if there.replace("\r\n", "\n") != page(workspace, entry)? {
         out.push(format!(
             "{} is out of date; run `cargo xtask verify {} --accept-matrix`",
             workspace.display_path(&path),

@@ -71,9 +71,8 @@ impl Reached {
     pub(super) fn check(&self, workspace: &Workspace, entry: &Entry, accept: bool) -> Result<CheckResult> {
         let path = file(workspace, entry);
         if !accept {
-            let bytes = files::read_if_exists(&path)?.unwrap_or_default();
-            let recorded =
-                toml::from_str(&String::from_utf8_lossy(&bytes)).with_context(|| workspace.display_path(&path))?;
+            let text = workbook::read_text_or_empty(&path)?;
+            let recorded = toml::from_str(&text).with_context(|| workspace.display_path(&path))?;
             return Ok(self.stale(&recorded, entry).into());
         }
         let mut tests = Tests::new();

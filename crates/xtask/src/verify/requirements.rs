@@ -1,7 +1,6 @@
 //! Checks `solutions/NN-slug/requirements.md`, a table of each stated requirement and the tests that enforce it.
 
 use super::Problem;
-use crate::files;
 use crate::steps::Entry;
 use crate::verdict::tests_in_order;
 use crate::workspace::Workspace;
@@ -12,9 +11,7 @@ use std::path::PathBuf;
 pub(super) const FILE: &str = "requirements.md";
 
 pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
-    let read = |path: PathBuf| {
-        anyhow::Ok(String::from_utf8_lossy(&files::read_if_exists(&path)?.unwrap_or_default()).into_owned())
-    };
+    let read = |path: PathBuf| workbook::read_text_or_empty(&path);
     let mut tests = Vec::new();
     for (index, step) in entry.manifest.steps.iter().enumerate() {
         if step.kind != StepKind::Predict {

@@ -1,7 +1,6 @@
 //! Static checks of a design's files, which need no compilation.
 
 use super::{Problem, alternatives, feedback, folders, hints, manifest, matrix, matrix_page, requirements, rust_level};
-use crate::files;
 use crate::steps::Entry;
 use crate::workspace::Workspace;
 use anyhow::Result;
@@ -24,9 +23,7 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
         if step.kind != StepKind::Predict {
             let test = entry.test(i);
             rust(workspace, &starter, &solution, step.kind, &test, &mut out)?;
-            let text = |path: &Path| {
-                files::read_if_exists(path).map(|b| String::from_utf8_lossy(&b.unwrap_or_default()).into_owned())
-            };
+            let text = |path: &Path| workbook::read_text_or_empty(path);
             let name = format!("src/{test}.rs");
             let (given, answer) = (text(&starter.join(&name))?, text(&solution.join(&name))?);
             let tests = text(&workspace.exercise(&entry.folder).join(format!("tests/{test}.rs")))?;
@@ -74,10 +71,10 @@ fn worksheets(
     let questions = &entry.manifest.questions;
     for (folder, whole) in [(starter, false), (solution, true)] {
         let path = folder.join("worksheet.toml");
-        let Some(bytes) = files::read_if_exists(&path)? else {
+        if !path.exists() {
             continue;
-        };
-        let text = String::from_utf8_lossy(&bytes);
+        }
+        let text = workbook::read_text(&path)?;
         let sheet = match Sheet::read(&text, &entry.folder, questions) {
             Ok(sheet) => sheet,
             Err(e) => {
@@ -127,13 +124,11 @@ fn rust(
     out: &mut Vec<Problem>,
 ) -> Result<()> {
     let name = format!("src/{test}.rs");
-    let (Some(a), Some(b)) = (
-        files::read_if_exists(&starter.join(&name))?,
-        files::read_if_exists(&solution.join(&name))?,
-    ) else {
+    let (a, b) = (starter.join(&name), solution.join(&name));
+    if !a.exists() || !b.exists() {
         return Ok(()); // already reported
-    };
-    let (a, b) = (String::from_utf8_lossy(&a), String::from_utf8_lossy(&b));
+    }
+    let (a, b) = (workbook::read_text(&a)?, workbook::read_text(&b)?);
     if !kind.has_scorecard() && !a.contains("todo!(") {
         out.push(format!(
             "{}: no todo! found; add one to mark what the learner must write",

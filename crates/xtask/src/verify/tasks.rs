@@ -1,7 +1,6 @@
 //! Checks that each task is short, has one source and describes its scenarios.
 
 use super::Problem;
-use crate::files;
 use crate::steps::Entry;
 use crate::workspace::Workspace;
 use anyhow::Result;
@@ -13,9 +12,7 @@ use workbook::{migrate, task};
 const MAX_WORDS: usize = 350;
 
 pub(super) fn check(workspace: &Workspace, entry: &Entry, out: &mut Vec<Problem>) -> Result<()> {
-    let read = |path: PathBuf| {
-        anyhow::Ok(String::from_utf8_lossy(&files::read_if_exists(&path)?.unwrap_or_default()).into_owned())
-    };
+    let read = |path: PathBuf| workbook::read_text_or_empty(&path);
     let folder = &entry.folder;
     let page = format!("src/designs/{folder}/exercise.md");
     let markdown = read(workspace.root.join(&page))?;

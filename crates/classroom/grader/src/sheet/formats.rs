@@ -23,13 +23,15 @@ const CANVAS_IDENTITY: [&str; 9] = [
 /// The file to upload, with these grades by row.
 pub(super) fn write(Sheet { lms, table, column, .. }: &Sheet, numbers: &BTreeMap<usize, String>) -> String {
     if *lms != Lms::Canvas {
-        let columns = Vec::from_iter(0..table.headings().count());
-        return table.write([0].into_iter().chain(table.records()), &columns, *column, numbers);
+        return table.with(*column, numbers);
     }
     // Canvas applies every cell, even a blank one, which would undo any grading since the export.
-    let identity = CANVAS_IDENTITY.iter().filter_map(|heading| table.column(heading));
-    let rows = [0].into_iter().chain(points_row(table)).chain(numbers.keys().copied());
-    table.write(rows, &Vec::from_iter(identity.chain([*column])), *column, numbers)
+    let identity: Vec<usize> = CANVAS_IDENTITY
+        .iter()
+        .filter_map(|heading| table.column(heading))
+        .collect();
+    let headers: Vec<usize> = [0].into_iter().chain(points_row(table)).collect();
+    table.excerpt(&headers, &identity, *column, numbers)
 }
 
 fn points_row(table: &Table) -> Option<usize> {
@@ -151,6 +153,6 @@ fn maximum(text: &str, table: &Table) -> Result<(f64, &'static str)> {
     let has_comma = text
         .chars()
         .rfind(|c| ['.', ','].contains(c))
-        .map_or(table.delimiter == b';', |mark| mark == ',');
+        .map_or(table.delimiter == ';', |mark| mark == ',');
     Ok((maximum, if has_comma { "," } else { "." }))
 }

@@ -48,7 +48,7 @@ pub(crate) struct Filled<'a> {
 
 impl Sheet {
     pub(crate) fn read(path: &Path, column: Option<&str>) -> Result<Sheet> {
-        let read = || formats::read(Table::parse(&Entry::on_disk(path).read(MAX_BYTES)?)?, column);
+        let read = || formats::read(Table::parse(Entry::on_disk(path).read(MAX_BYTES)?)?, column);
         read().with_context(|| format!("cannot use {}", path.display()))
     }
 

@@ -1,33 +1,40 @@
-//! A CSV file that is written back with the same delimiter, line endings and UTF-8 byte order mark.
+//! A CSV file whose cells can be replaced without changing any other byte.
+//!
+//! The `csv` crate would rewrite the quoting, and an LMS's quotes keep a student's `a;=1` from becoming a formula.
 
 use crate::gradebook::BOM;
 use anyhow::{Context, Result, ensure};
-use csv::{ReaderBuilder, StringRecord, Terminator, WriterBuilder};
+use csv_core::{ReadFieldResult, ReaderBuilder};
 use std::collections::BTreeMap;
 use std::ops::Range;
 
 pub(super) struct Table {
-    pub(super) delimiter: u8,
-    terminator: Terminator,
-    has_bom: bool,
+    text: String,
+    pub(super) delimiter: char,
     /// The header, and then the records.
-    rows: Vec<StringRecord>,
+    rows: Vec<Vec<Cell>>,
+}
+
+struct Cell {
+    value: String,
+    /// Its place in the text, including any quotation marks.
+    span: Range<usize>,
 }
 
 impl Table {
-    pub(super) fn parse(bytes: &[u8]) -> Result<Table> {
-        let text = text_decoder::decode(bytes)?;
+    pub(super) fn parse(bytes: Vec<u8>) -> Result<Table> {
+        // Excel needs the byte order mark to read the result as UTF-8.
+        let mark = if bytes.starts_with(BOM.as_bytes()) { BOM } else { "" };
+        let text = mark.to_owned() + &text_decoder::decode(&bytes)?;
         // The first heading is one word.
-        let delimiter = text.bytes().find(|byte| b",;\t".contains(byte)).unwrap_or(b',');
-        let mut rows: Vec<StringRecord> = ReaderBuilder::new()
-            .delimiter(delimiter)
-            .has_headers(false)
-            .flexible(true)
-            .from_reader(text.as_bytes())
-            .into_records()
-            .collect::<Result<_, _>>()?;
+        let delimiter = text.chars().find(|c| [',', ';', '\t'].contains(c)).unwrap_or(',');
+        let mut rows = split(&text, delimiter);
         // Canvas and spreadsheets add empty cells and rows.
-        let width = |row: &StringRecord| (1..=row.len()).rfind(|width| !row[width - 1].trim().is_empty());
+        let width = |row: &Vec<Cell>| {
+            row.iter()
+                .rposition(|cell| !cell.value.trim().is_empty())
+                .map(|last| last + 1)
+        };
         let expected = rows.iter().find_map(width).context("it is empty")?;
         for (row, number) in rows.iter().zip(1..) {
             ensure!(
@@ -36,12 +43,7 @@ impl Table {
             );
         }
         rows.retain(|row| width(row).is_some());
-        let terminator = if text.contains("\r\n") {
-            Terminator::CRLF
-        } else {
-            Terminator::Any(b'\n')
-        };
-        Ok(Table { delimiter, terminator, has_bom: bytes.starts_with(BOM.as_bytes()), rows })
+        Ok(Table { text, delimiter, rows })
     }
 
     pub(super) fn records(&self) -> Range<usize> {
@@ -49,7 +51,7 @@ impl Table {
     }
 
     pub(super) fn headings(&self) -> impl Iterator<Item = &str> {
-        self.rows[0].iter().map(str::trim)
+        self.rows[0].iter().map(|cell| cell.value.trim())
     }
 
     pub(super) fn column(&self, heading: &str) -> Option<usize> {
@@ -57,7 +59,7 @@ impl Table {
     }
 
     pub(super) fn cell(&self, row: usize, column: usize) -> &str {
-        self.rows[row][column].trim()
+        self.rows[row][column].value.trim()
     }
 
     /// The cell under a heading, which is empty if there is no such column.
@@ -65,29 +67,67 @@ impl Table {
         self.column(heading).map_or("", |column| self.cell(row, column))
     }
 
-    /// A CSV file of these rows and columns, with the `numbers`, by row, in `number_column`.
-    pub(super) fn write(
+    /// The file with these numbers, by row, in one column.
+    pub(super) fn with(&self, column: usize, numbers: &BTreeMap<usize, String>) -> String {
+        let mut text = self.text.clone();
+        for (&row, number) in numbers.iter().rev() {
+            text.replace_range(self.rows[row][column].span.clone(), &self.quoted(number));
+        }
+        text
+    }
+
+    /// Only the `headers` and the rows that have a number, with only the `kept` columns before the numbers' column.
+    pub(super) fn excerpt(
         &self,
-        rows: impl Iterator<Item = usize>,
-        columns: &[usize],
-        number_column: usize,
+        headers: &[usize],
+        kept: &[usize],
+        column: usize,
         numbers: &BTreeMap<usize, String>,
     ) -> String {
-        let mut bytes = Vec::from(if self.has_bom { BOM } else { "" });
-        let mut writer = WriterBuilder::new()
-            .delimiter(self.delimiter)
-            .terminator(self.terminator)
-            .from_writer(&mut bytes);
-        for row in rows {
-            let cell = |&column: &usize| match numbers.get(&row) {
-                Some(number) if column == number_column => number,
-                _ => self.rows[row].get(column).unwrap_or_default(),
-            };
-            writer
-                .write_record(columns.iter().map(cell))
-                .expect("the rows are equally wide, and memory can be written");
+        let raw = |row: usize, column: usize| &self.text[self.rows[row][column].span.clone()];
+        let mut text = String::new();
+        for &row in headers.iter().chain(numbers.keys()) {
+            for &column in kept {
+                text += raw(row, column);
+                text.push(self.delimiter);
+            }
+            text += &numbers
+                .get(&row)
+                .map_or(raw(row, column).into(), |number| self.quoted(number));
+            text += if self.text.contains("\r\n") { "\r\n" } else { "\n" };
         }
-        drop(writer);
-        String::from_utf8(bytes).expect("the cells are UTF-8")
+        text
+    }
+
+    fn quoted(&self, number: &str) -> String {
+        let quote = if number.contains(self.delimiter) { "\"" } else { "" };
+        format!("{quote}{number}{quote}")
+    }
+}
+
+fn split(text: &str, delimiter: char) -> Vec<Vec<Cell>> {
+    let mut reader = ReaderBuilder::new().delimiter(delimiter as u8).build();
+    let (mut rows, mut row, mut value) = (Vec::new(), Vec::new(), vec![0; text.len() + 1]);
+    let (mut start, mut end, mut length) = (0, 0, 0);
+    loop {
+        let (result, read, written) = reader.read_field(&text.as_bytes()[end..], &mut value[length..]);
+        (end, length) = (end + read, length + written);
+        match result {
+            ReadFieldResult::Field { record_end } => {
+                // The reader also consumes the separator after a cell, and any line ends before it.
+                let raw = text[start..end].trim_start_matches(['\r', '\n']);
+                let span = match raw.len() {
+                    0 => start..start,
+                    size => end - size..end - usize::from(read > 0),
+                };
+                row.push(Cell { value: String::from_utf8_lossy(&value[..length]).into(), span });
+                (start, length) = (end, 0);
+                if record_end {
+                    rows.push(std::mem::take(&mut row));
+                }
+            }
+            ReadFieldResult::End => return rows,
+            ReadFieldResult::InputEmpty | ReadFieldResult::OutputFull => {}
+        }
     }
 }

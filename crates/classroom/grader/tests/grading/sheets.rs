@@ -60,10 +60,7 @@ fn groups_with_the_same_name_are_not_entered() {
     ];
     let class = class(data("groups/sheet.csv"), &names);
     assert_has(&class.grade(&WITH_SHEET, 1), &["by hand"]);
-    assert_eq!(
-        class.read("grades/moodle.csv"),
-        data("groups/sheet.csv").replace('"', "")
-    );
+    assert_eq!(class.read("grades/moodle.csv"), data("groups/sheet.csv"));
 }
 
 #[test]
@@ -105,11 +102,11 @@ fn blind_marking_matches_even_if_the_sheet_reveals_the_name() {
     let sheet = "Identifier,Full name,Maximum grade,Grade\nParticipant 7,Participant 7 (Ann Lee),88,";
     let class = class(sheet, &["Participant_7_assignsubmission_file/a.zip"]);
     class.grade(&WITH_SHEET, 0);
-    assert_eq!(class.read("grades/moodle.csv"), format!("{sheet}15.00\n"));
+    assert_eq!(class.read("grades/moodle.csv"), format!("{sheet}15.00"));
 }
 
 #[test]
-fn a_sheet_keeps_its_delimiter_decimal_mark_line_endings_and_byte_order_mark() {
+fn a_sheet_keeps_the_form_in_which_it_was_saved() {
     let filled = |sheet: Vec<u8>| {
         let class = class(sheet, &["Participant_1_assignsubmission_file_a.zip"]);
         class.grade(&WITH_SHEET, 0);
@@ -117,32 +114,27 @@ fn a_sheet_keeps_its_delimiter_decimal_mark_line_endings_and_byte_order_mark() {
     };
     for (template, grade) in [
         (
-            "\u{feff}Identifier,Maximum grade,Grade\r\nParticipant 1,10.00,§\r\n",
+            "\u{feff}\"Identifier\",Maximum grade,Grade\r\nParticipant 1,10.00,§\r\n\r\n",
             "1.70",
         ),
         (
             "Identifier,Grade,Maximum Grade\nParticipant 1,§,\"10,00\"\n",
             "\"1,70\"",
         ),
-        ("Identifier;Maximum grade;Grade\nParticipant 1;10;§\n", "1,70"),
-        ("Identifier\tGrade\tMaximum grade\nParticipant 1\t§\t10\n", "1.70"),
+        ("Identifier;Maximum grade;Grade\rParticipant 1;10;§", "1,70"),
+        ("Identifier\tGrade\tMaximum grade\nParticipant 1\t§\t10", "1.70"),
     ] {
         assert_eq!(
             filled(template.replace('§', "\"5\"").into()),
             template.replace('§', grade)
         );
     }
-    // Excel's "CSV (Macintosh)" ends each line with a carriage return.
-    assert_eq!(
-        filled("\"Identifier\";Maximum grade;Grade\rParticipant 1;10;\r\r".into()),
-        "Identifier;Maximum grade;Grade\nParticipant 1;10;1,70\n"
-    );
     let text = "Identifier\tMaximum grade\tGrade\r\nParticipant 1\t10\t";
     let utf16 = format!("\u{feff}{text}")
         .encode_utf16()
         .flat_map(u16::to_le_bytes)
         .collect();
-    assert_eq!(filled(utf16), format!("{text}1.70\r\n"));
+    assert_eq!(filled(utf16), format!("{text}1.70"));
 }
 
 #[test]

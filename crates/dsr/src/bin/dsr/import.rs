@@ -6,7 +6,7 @@ use crate::archive::{self, Files};
 use crate::cli::Side;
 use crate::folder::{self, Folder};
 use crate::history;
-use crate::merge::{Merged, merge};
+use crate::merge::{Merged, histories, merge};
 use crate::migrate;
 use crate::release::{self, MANIFEST, Version};
 use crate::summary;
@@ -38,6 +38,10 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
         );
     }
     let there = version_of(&files)?;
+    // A damaged history must stop the import before anything is replaced.
+    for home in BTreeSet::from_iter(files.keys().filter_map(|name| owner_of(name))) {
+        histories(folder, &files, &home)?;
+    }
     let (mut imported, mut same, mut conflicts, mut unknown) = (0, 0, Vec::new(), BTreeSet::new());
     let (mut steps, mut replaced, mut declined) = (BTreeSet::new(), Vec::new(), Vec::new());
     let mut too_large = Vec::new();

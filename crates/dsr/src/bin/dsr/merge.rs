@@ -42,11 +42,9 @@ pub(crate) fn merge(folder: &Folder, files: &Files, home: &str, name: &str, pref
     let is_starter = our_hash == folder.content_hash(&format!("{home}/.starter/{file}"))?;
     let ours = ours.filter(|_| !is_starter);
     let history_file = format!("{home}/{}", history::FILE);
-    let mut histories = Histories::parse(&folder.read_text(&history_file)?.unwrap_or_default());
+    let [mut histories, remote] = histories(folder, files, home)?;
     let local = histories.of(file, ours.as_deref());
-    let remote = files.get(&history_file).map_or(&[][..], Vec::as_slice);
-    let remote = folder::as_text(remote, format_args!("the imported {history_file}"))?;
-    let remote = Histories::parse(remote).of(file, Some(theirs));
+    let remote = remote.of(file, Some(theirs));
     let has_diverged = !is_same && !remote.is_newer_than(&local) && !local.is_newer_than(&remote);
     let choice = OnceCell::new();
     let ask_once = || *choice.get_or_init(|| prefer.or_else(|| ask(name)));
@@ -84,6 +82,15 @@ pub(crate) fn merge(folder: &Folder, files: &Files, home: &str, name: &str, pref
     }
     write(&history_file, histories.to_text().as_bytes())?;
     Ok(merged)
+}
+
+/// The folder's and the import's histories of the files in `home`.
+pub(crate) fn histories(folder: &Folder, files: &Files, home: &str) -> Result<[Histories; 2]> {
+    let name = format!("{home}/{}", history::FILE);
+    let local = folder.read_text(&name)?.unwrap_or_default();
+    let imported = files.get(&name).map_or(&[][..], Vec::as_slice);
+    let imported = folder::as_text(imported, format_args!("the imported {name}"))?;
+    Ok([&local, imported].map(Histories::parse))
 }
 
 /// Asks which version to use, if there is a terminal to ask in.

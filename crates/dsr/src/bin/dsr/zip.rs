@@ -2,6 +2,7 @@
 
 use crate::archive::Files;
 use anyhow::{Context, Result, bail, ensure};
+use percent_encoding::{CONTROLS, percent_encode};
 use rawzip::time::UtcDateTime;
 use rawzip::{CompressionMethod, DataDescriptorOutput, ZipArchive, ZipArchiveWriter, ZipSliceEntry};
 use std::io::{self, Write};
@@ -15,22 +16,18 @@ const DEFLATE_LEVEL: u8 = 6;
 /// Unpacks at most `limit` bytes. Fails if any file is damaged or its name is not a safe path.
 pub(crate) fn read(bytes: &[u8], limit: usize) -> Result<Files> {
     let zip = ZipArchive::from_slice(bytes).ok().context(NOT_A_ZIP)?;
-    let entries: Vec<_> = zip.entries().collect::<Result<_, _>>().ok().context(NOT_A_ZIP)?;
     // A zip is read from its end, so in a truncated one the library may find a nested zip. Entries then precede it.
-    let start = entries.iter().map(|entry| entry.local_header_offset()).min();
-    let before = bytes
-        .get(..start.unwrap_or(zip.eocd_offset()).try_into()?)
-        .context(NOT_A_ZIP)?;
+    let mut start = zip.eocd_offset();
+    for entry in zip.entries() {
+        start = start.min(entry.ok().context(NOT_A_ZIP)?.local_header_offset());
+    }
+    let before = bytes.get(..start.try_into()?).context(NOT_A_ZIP)?;
     ensure!(!before.windows(4).any(|four| four == ENTRY_SIGNATURE), NOT_A_ZIP);
 
     let (mut files, mut remaining) = (Files::new(), limit);
-    for entry in entries {
-        let name = entry.file_path().as_bytes();
-        let name = str::from_utf8(name).ok().with_context(|| {
-            let name = name.escape_ascii();
-            format!("the name of the entry {name} is not UTF-8; rename it and recreate the zip")
-        })?;
-        let name = name.replace('\\', "/");
+    for entry in zip.entries() {
+        let entry = entry?;
+        let name = name_of(entry.file_path().as_bytes());
         let name = name.trim_start_matches("./");
         // Skip directories and macOS Finder metadata.
         if name.is_empty() || name.ends_with('/') || name.starts_with("__MACOSX/") {
@@ -50,6 +47,16 @@ pub(crate) fn read(bytes: &[u8], limit: usize) -> Result<Files> {
         files.insert(name.into(), contents);
     }
     Ok(files)
+}
+
+/// An entry's name, with forward slashes. The UTF-8 flag is ignored, because macOS and some learning management systems
+/// don't set it. Windows can use a code page that the zip doesn't name, so such a name is percent-encoded instead.
+fn name_of(path: &[u8]) -> String {
+    let name = match str::from_utf8(path) {
+        Ok(name) => name.to_owned(),
+        Err(_) => percent_encode(path, CONTROLS).to_string(),
+    };
+    name.replace('\\', "/")
 }
 
 fn contents(entry: &ZipSliceEntry, method: CompressionMethod, size: usize, name: &str) -> Result<Vec<u8>> {
@@ -139,7 +146,7 @@ mod tests {
             bytes
         };
         assert!(read(&named([0xc3, 0xbc]), LIMIT).unwrap().contains_key("Müller"));
-        assert!(error(&named([0x81, b'e'])).contains(r"M\x81eller is not UTF-8"));
+        assert!(read(&named([0x81, b'e']), LIMIT).unwrap().contains_key("M%81eller"));
     }
 
     #[test]

@@ -261,6 +261,9 @@ mod tests {
             e.contains("[output.html.search] has no key “limit-result”; available: limit-results"),
             "{e}"
         );
+        let redirect = "[output.html.redirect]\n\"/old.html\" = \"one.html\"\n";
+        fs::write(dir.path().join("book.toml"), format!("{toml}{redirect}")).unwrap();
+        build(dir.path(), &dir.path().join("out")).unwrap();
     }
 
     #[test]

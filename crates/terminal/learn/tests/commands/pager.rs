@@ -31,11 +31,16 @@ fn start(fixture: &Fixture, arguments: &[&str], settings: &[(&str, &str)]) -> Te
 #[test]
 fn the_pager_gets_its_arguments_and_the_page_in_the_terminals_width_and_colours() {
     let fixture = with_less();
+    let path = fixture.path("fake/less");
     for (settings, call) in [
         (&[][..], "pager [] LESS=FRX"),
         (&[("PAGER", "less")], "pager [] LESS=FRX"),
         (&[("PAGER", "less -i 'a b'"), ("LESS", "S")], "pager [-i a b] LESS=-R S"),
         (&[("PAGER", "less -S"), ("LESS", "-i")], "pager [-S] LESS=-R -i"),
+        (
+            &[("PAGER", path.to_str().unwrap()), ("LESS", "-i")],
+            "pager [] LESS=-R -i",
+        ),
     ] {
         for page in ["debrief", "discuss"] {
             let mut t = start(&fixture, &[page, "02", "--anyway"], settings);
