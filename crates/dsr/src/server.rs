@@ -96,14 +96,17 @@ async fn accept(listener: tokio::net::TcpListener, respond: Arc<dyn Fn(Request<(
     let permits = Arc::new(Semaphore::new(MAX_CONNECTIONS));
     loop {
         let permit = Arc::clone(&permits).acquire_owned().await;
-        // Browsers routinely disconnect at any point, so ignore errors.
-        if let Ok((connection, _)) = listener.accept().await {
-            let serving = http.serve_connection(TokioIo::new(connection), service.clone());
-            tokio::spawn(async move {
-                let _ = tokio::time::timeout(CONNECTION_TIMEOUT, serving).await;
-                drop(permit);
-            });
-        }
+        let Ok((connection, _)) = listener.accept().await else {
+            // The error may persist, as when file descriptors run out.
+            tokio::time::sleep(Duration::from_millis(100)).await;
+            continue;
+        };
+        let serving = http.serve_connection(TokioIo::new(connection), service.clone());
+        tokio::spawn(async move {
+            // Browsers routinely disconnect at any point, so ignore errors.
+            let _ = tokio::time::timeout(CONNECTION_TIMEOUT, serving).await;
+            drop(permit);
+        });
     }
 }
 

@@ -191,7 +191,7 @@ impl Pair {
             facts.push(column.fact(Axis::Performance, fact));
 
             let fact = Fact::new(
-                "vain",
+                "wasted",
                 "Work wasted on expired messages after minute 10",
                 100.0 * ratio(since.wasted, since.sent),
                 "%",

@@ -6,7 +6,7 @@ use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 const STEADY_STATE: &[(&str, &str)] = &[("outage", "0"), ("run_lasts", "100")];
 
 pub(crate) static ANSWERS: [WorksheetAnswer; 6] = [
-    WorksheetAnswer::fact("vain_share", &[], "vain_chosen"),
+    WorksheetAnswer::fact("vain_share", &[], "wasted_chosen"),
     WorksheetAnswer::fact("ordinary_p99", STEADY_STATE, "p99_chosen"),
     WorksheetAnswer::fact("drained", &[], "drained_chosen"),
     WorksheetAnswer::fact("longest_invoice", &[], "longest_other"),

@@ -19,6 +19,8 @@ mod wrap;
 pub mod zip;
 
 use std::process::ExitCode;
+// Recent Cargo warns about a dependency that no code names.
+use unicode_width as _;
 
 /// The result of a command that ran without an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

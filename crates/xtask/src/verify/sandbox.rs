@@ -95,8 +95,9 @@ impl Sandbox {
             // Cargo prunes the sandbox's lock file, so compare with an unmodified copy.
             let original = path.with_extension("lock.orig");
             if !path.exists() || files::read_if_exists(&original)?.as_ref() != Some(&lock) {
-                write_if_changed(&path, &String::from_utf8_lossy(&lock))?;
-                write_if_changed(&original, &String::from_utf8_lossy(&lock))?;
+                let lock = String::from_utf8(lock)?;
+                write_if_changed(&path, &lock)?;
+                write_if_changed(&original, &lock)?;
             }
         }
         // The generated packages are one level below the sandbox's root.

@@ -52,7 +52,8 @@ pub(super) fn check(workspace: &Workspace, entry: &Entry) -> Result<Vec<Problem>
     for file in a.iter().chain(b.iter().filter(|f| !a.contains(f))) {
         // Ignore differences in line endings.
         let read = |folder: &Path| {
-            files::read_if_exists(&folder.join(file)).map(|b| b.map(|b| String::from_utf8_lossy(&b).replace('\r', "")))
+            files::read_if_exists(&folder.join(file))
+                .map(|bytes| bytes.map(|bytes| Vec::from_iter(bytes.into_iter().filter(|byte| *byte != b'\r'))))
         };
         if read(&exercise)? != read(&pristine)? {
             out.push(format!(

@@ -40,7 +40,9 @@ pub(crate) fn import(folder: &Folder, from: &Path, prefer: Option<Side>) -> Resu
     let there = version_of(&files)?;
     // A damaged history must stop the import before anything is replaced.
     for home in BTreeSet::from_iter(files.keys().filter_map(|name| owner_of(name))) {
-        histories(folder, &files, &home)?;
+        if home == ".learn" || folder.path(&home).is_dir() {
+            histories(folder, &files, &home)?;
+        }
     }
     let (mut imported, mut same, mut conflicts, mut unknown) = (0, 0, Vec::new(), BTreeSet::new());
     let (mut steps, mut replaced, mut declined) = (BTreeSet::new(), Vec::new(), Vec::new());

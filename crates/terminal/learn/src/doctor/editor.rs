@@ -29,7 +29,10 @@ pub(super) fn settings(session: &Session) -> Diagnosis {
     let name = ".vscode/settings.json";
     let fix = restore_advice(session, name);
     let text = match files::read_if_exists(&session.workspace.root.join(name)) {
-        Ok(Some(bytes)) => String::from_utf8_lossy(&bytes).into_owned(),
+        Ok(Some(bytes)) => match judge::text::decode(bytes) {
+            Ok(text) => text,
+            Err(why) => return Diagnosis::note(about, format!("cannot read {name}: {why}"), fix),
+        },
         Ok(None) => return Diagnosis::note(about, format!("{name} is missing; VS Code needs it"), fix),
         Err(e) => return Diagnosis::note(about, format!("{e:#}"), fix),
     };
