@@ -23,6 +23,7 @@ mod mermaid;
 mod metastability;
 mod numbers;
 mod output;
+mod overload;
 mod page;
 mod reading;
 mod reading_mechanisms;

@@ -36,8 +36,9 @@ pub(super) fn function(api: &Api, path: &str) -> TokenStream {
 }
 
 fn declare_data(data: &Data) -> String {
-    // Types that contain this one can derive `Debug` only if it lists it. `bind_impl` then overrides it.
-    let by_hand = data.implements.iter().filter(|name| *name == "Debug");
+    // Types that contain this one can derive these traits only if it lists them. `bind_impl` then overrides them.
+    let by_hand = data.implements.iter();
+    let by_hand = by_hand.filter(|name| ["Debug", "PartialEq"].contains(&name.as_str()));
     let derives: Vec<_> = data.derives.iter().chain(by_hand).map(String::as_str).collect();
     let name = &data.name;
     let body = if data.is_time() {
@@ -111,11 +112,13 @@ fn bind_impl(owner: &str, name: &str) -> TokenStream {
     let format = |name: TokenStream| quote!(|value, f| std::fmt::#name::fmt(&#ty::from_value(value), f));
     let (display, debug) = (format(quote!(Display)), format(quote!(Debug)));
     let default = format!("fn default() -> {owner}");
+    let (left, right) = (argument(0, owner), argument(1, owner));
     match name {
         "Display" => quote!(host.display(#owner, #display)?;),
         "Debug" => quote!(host.debug(#owner, #debug)?;),
         "Sum" => quote!(host.sum(#owner)?;),
         "Default" => quote!(host.function(Some(#owner), #default, |_| #ty::default().to_value())?;),
+        "PartialEq" => quote!(host.operator("==", [#owner, #owner, "bool"], |args| (#left == #right).to_value())?;),
         _ => TokenStream::new(),
     }
 }
