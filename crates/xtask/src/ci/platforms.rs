@@ -25,6 +25,8 @@ pub(super) fn cross_check(sh: &Shell) -> Result<()> {
         if !Path::new(&cmd!(sh, "rustc --print target-libdir --target {target}").read()?).is_dir() {
             check = check
                 .arg("-Zbuild-std")
+                // The standard library's crates then count as unused dependencies of `workspace-hack`.
+                .env("RUSTFLAGS", "-D warnings --force-warn unused_crate_dependencies")
                 .env("RUSTC", "/usr/bin/rustc")
                 .env("RUSTC_BOOTSTRAP", "1");
         }
