@@ -22,6 +22,7 @@ pub mod worksheet;
 pub mod workspace;
 
 use anyhow::{Context, Result};
+use std::io::ErrorKind;
 use std::path::Path;
 
 /// Reads a text file in any encoding that [`judge::text::read`] accepts. The error names the file.
@@ -31,9 +32,8 @@ pub fn read_text(path: &Path) -> Result<String> {
 
 /// As [`read_text`], but a missing file is empty.
 pub fn read_text_or_empty(path: &Path) -> Result<String> {
-    if path.exists() {
-        read_text(path)
-    } else {
-        Ok(String::new())
+    match judge::text::read(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => Ok(String::new()),
+        result => result.with_context(|| format!("cannot read {}", path.display())),
     }
 }
