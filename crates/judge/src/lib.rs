@@ -34,34 +34,25 @@
 //! assert_eq!(verdict.misconception.as_deref(), Some("adds_chances"));
 //! ```
 
-pub mod attack;
 pub mod calibration;
-pub mod capture;
-pub mod example;
-pub mod formula;
-pub mod guard;
-pub mod objective;
 pub mod pool;
-pub mod predict;
 pub mod register;
-pub mod replay;
-pub mod report;
-pub mod starter;
-pub mod stats;
 pub mod text;
-pub mod trial;
 pub mod units;
-pub mod verdict;
-pub mod watchdog;
+mod verdicts;
 pub mod worksheet;
 
 // Recent Cargo warns about a dependency that no code names.
 use workspace_hack as _;
 
-pub use objective::{Bound, at_least, at_most};
-pub use report::Report;
 pub use units::{Percent, percent};
-pub use verdict::{Kind, Measured, Verdict};
+pub use verdicts::objective::{Bound, at_least, at_most};
+pub use verdicts::report::Report;
+pub use verdicts::verdict::{Kind, Measured, Verdict};
+pub use verdicts::{
+    attack, capture, example, formula, guard, objective, predict, replay, report, starter, stats, trial, verdict,
+    watchdog,
+};
 
 /// The path of the `worksheet.toml` next to the calling crate's `Cargo.toml`.
 ///

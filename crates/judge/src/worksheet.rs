@@ -10,6 +10,7 @@ mod tests;
 
 use crate::text::plain_blanks;
 use serde::{Deserialize, Serialize};
+use std::collections::BTreeMap;
 use std::ops::Deref;
 
 /// The three axes, always in this order.
@@ -56,6 +57,9 @@ pub struct Mechanism {
     #[serde(default)]
     pub right: bool,
 }
+
+/// Why each wrong mechanism is wrong, by question id and then by mechanism key.
+pub type Rebuttals = BTreeMap<String, BTreeMap<String, String>>;
 
 /// How a question's number is scored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Deserialize, Serialize)]

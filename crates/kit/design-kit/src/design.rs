@@ -2,10 +2,7 @@
 
 use crate::lab::{Fact, Lab};
 use design_schema::manifest::Manifest;
-use judge::verdict::{TestId, Verdict};
-use judge::worksheet::{Asks, Question};
-use std::panic::Location;
-use std::path::Path;
+use judge::worksheet::Asks;
 
 /// Everything that the book, the labs and the tools need from one design.
 pub struct Design {
@@ -37,18 +34,5 @@ impl Design {
         let facts = (self.answers)();
         let value = |key: &str| facts.iter().find(|f| f.key == key).map_or(f64::NAN, |f| f.value);
         questions.iter().map(|q| value(&q.question().fact)).collect()
-    }
-
-    /// Judges the worksheet at `path`. The simulator runs only if the worksheet has been committed.
-    ///
-    /// # Panics
-    /// If the embedded manifest is invalid, which a test rules out.
-    #[track_caller]
-    pub fn judge_worksheet(&self, path: &str) -> Verdict {
-        let test = TestId::of(Location::caller());
-        let manifest = self.manifest().expect("a test parses every manifest");
-        let (folder, questions) = (manifest.folder(), &manifest.questions);
-        let truths = |asked: &[&Question]| self.truths(asked);
-        judge::predict::with_rebuttals(&folder, &test, Path::new(path), questions, &manifest.why_wrong, truths)
     }
 }

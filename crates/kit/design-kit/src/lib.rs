@@ -22,15 +22,9 @@
 //!
 //! `docs/authoring.md` is the guide to writing a design.
 
-pub mod attack;
 pub mod comparison;
 mod design;
-pub mod divergence;
-pub mod example;
-pub mod experiment;
 pub mod format;
-pub mod formula;
-pub mod invariants;
 pub mod journal;
 pub mod lab;
 pub mod playback;
@@ -38,12 +32,12 @@ pub mod recording;
 pub mod replay;
 mod simulation;
 pub mod slices;
-pub mod testing;
 pub mod timeline;
-pub mod trial;
 pub mod units;
+mod verdicts;
 
 pub use comparison::Comparison;
 pub use design::Design;
 pub use judge::worksheet::Axis;
-pub use simulation::Simulation;
+pub use simulation::{Simulation, merge_runs};
+pub use verdicts::{attack, divergence, example, experiment, formula, invariants, testing, trial};

@@ -1,6 +1,7 @@
 //! A simulation that can be run in batches of events and animated.
 
 use crate::playback::{Length, Playable, Segment, Tracker};
+use sim::parts::Merge;
 use sim::{Node, Sim, Time};
 
 /// The batch size for a run that nobody is watching.
@@ -60,4 +61,13 @@ impl<N: Node> Playable for Simulation<N> {
         let fault_times = self.sim.scheduled_faults().iter().map(|fault| fault.from.as_secs());
         Length { end: self.now().as_secs(), fault_start: fault_times.min_by(f64::total_cmp) }
     }
+}
+
+/// Pools the measurements of several runs.
+pub fn merge_runs<T: Merge + Default>(runs: impl IntoIterator<Item = T>) -> T {
+    let mut pooled = T::default();
+    for run in runs {
+        pooled.merge(&run);
+    }
+    pooled
 }

@@ -3,7 +3,8 @@
 //! | Module | Contents |
 //! |---|---|
 //! | [`manifest`] | `design.toml`: title, questions, steps, hints |
-//! | [`scorecard`] | a step's claim and comparison answers, and their results in `comparisons.toml` |
+//! | [`scorecard`] | a step's claim and comparison answers |
+//! | [`comparisons`] | those answers' results, in `comparisons.toml` |
 //! | [`misconception`] | the header of a wrong-answer fixture |
 //! | [`replay`] | a rendered run of a learner's answer |
 //! | [`playback`] | animation data for a segment of a run |
@@ -34,3 +35,6 @@ pub mod recording;
 pub mod replay;
 pub mod samples;
 pub mod scorecard;
+mod verdicts;
+
+pub use verdicts::comparisons;

@@ -3,7 +3,7 @@
 //! The map, agenda, exercise lists, worksheets and hints are all generated from it.
 
 use crate::scorecard::{Claim, Scorecard};
-use judge::predict::Rebuttals;
+use judge::worksheet::Rebuttals;
 pub use judge::worksheet::{Axis, Item, Mechanism, Question, asked, ever};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Serialize};

@@ -1,8 +1,9 @@
 //! Plots a passing answer and the answers it is compared with on the two measures that conflict.
 
 use crate::scorecard::{self, Row};
+use design_schema::comparisons::{Compared, Score};
 use design_schema::replay::{Figure, Table};
-use design_schema::scorecard::{Compared, Score, Scorecard, is_a_number};
+use design_schema::scorecard::{Scorecard, is_a_number};
 use figures::{About, Scatter};
 use judge::Report;
 use judge::report::Direction;

@@ -1,6 +1,7 @@
 //! Compares an answer's results with their limits, with other answers and with the learner's earlier passes.
 
-use design_schema::scorecard::{Best, Compared, ObjectiveId, Role, Score, Scorecard, Standing};
+use design_schema::comparisons::{Best, Compared, Score, Standing};
+use design_schema::scorecard::{ObjectiveId, Role, Scorecard};
 use judge::Report;
 use judge::report::{Direction, ObjectiveResult};
 use std::collections::BTreeMap;

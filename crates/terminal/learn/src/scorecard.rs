@@ -7,7 +7,7 @@ pub(crate) use text::{render, summary};
 
 use crate::check::Session;
 use anyhow::{Context, Result};
-use design_schema::scorecard::{COMPARISONS_FILE, Compared, Comparisons};
+use design_schema::comparisons::{COMPARISONS_FILE, Compared, Comparisons};
 use workbook::steps::StepId;
 
 /// The precomputed results of the answers that a step's scorecard compares with.

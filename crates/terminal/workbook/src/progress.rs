@@ -3,7 +3,7 @@
 use crate::migrate;
 use anyhow::{Context, Result, bail};
 use cli_support::files::{self, Lock};
-pub use design_schema::scorecard::Best;
+pub use design_schema::comparisons::Best;
 use judge::worksheet::Interval;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;

@@ -1,6 +1,7 @@
 //! Chooses the scenario that the page and `cargo learn replay` show after a pass.
 
-use design_schema::scorecard::{Compared, Role, Scorecard};
+use design_schema::comparisons::Compared;
+use design_schema::scorecard::{Role, Scorecard};
 
 /// The objective of a check that stops at its first violation, and so has no run to replay.
 const RULE: &str = "violations";

@@ -5,7 +5,7 @@ use super::outdated;
 use crate::labs::PREBUILT;
 use crate::repo;
 use anyhow::{Context, Result, ensure};
-use design_schema::scorecard::{COMPARISONS_FILE, Comparisons};
+use design_schema::comparisons::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
 use std::env::consts::EXE_SUFFIX;
 use std::path::Path;

@@ -10,7 +10,8 @@ use crate::steps::Entry;
 use crate::verdict::tests_in_order;
 use crate::workspace::Workspace;
 use anyhow::{Context, Result, ensure};
-use design_schema::scorecard::{CLAIM_TEST, COMPARISONS_FILE, Compared, REFERENCE_NAME, Role, Score, Scorecard};
+use design_schema::comparisons::{COMPARISONS_FILE, Compared, REFERENCE_NAME, Score};
+use design_schema::scorecard::{CLAIM_TEST, Role, Scorecard};
 use judge::report::{RECORD_SERIES, SKIP_DIAGNOSIS};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -196,7 +197,7 @@ fn to_toml(step: &str, compared: &Compared) -> Result<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use design_schema::scorecard::{ClaimResult, Comparisons};
+    use design_schema::comparisons::{ClaimResult, Comparisons};
     use judge::report::Direction;
 
     #[test]

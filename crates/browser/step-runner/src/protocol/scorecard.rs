@@ -1,8 +1,9 @@
 //! Builds a step's scorecard from its reports.
 
 use super::{Response, to_json};
+use design_schema::comparisons::{Best, Compared};
 use design_schema::replay::sentence;
-use design_schema::scorecard::{Best, Compared, Scorecard};
+use design_schema::scorecard::Scorecard;
 use feedback::frontier;
 use feedback::scorecard::{self, Row};
 use judge::Report;

@@ -1,8 +1,9 @@
 //! Formats a scorecard for the terminal.
 
 use cli_support::term::{Term, Tone, display_width};
+use design_schema::comparisons::{Compared, Standing};
 use design_schema::replay::sentence;
-use design_schema::scorecard::{Compared, Scorecard, Standing};
+use design_schema::scorecard::Scorecard;
 use feedback::scorecard::{Row, describe, personal_bests, rows, trade_off};
 use judge::Report;
 use judge::worksheet::Axis;

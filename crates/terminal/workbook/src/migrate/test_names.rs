@@ -1,6 +1,6 @@
 //! Updates the test names in `progress.toml`, where each best result is keyed by `TEST/OBJECTIVE`.
 
-use design_schema::scorecard::Best;
+use design_schema::comparisons::Best;
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 

@@ -3,9 +3,9 @@
 use super::read;
 use crate::content::catalogue::Entry;
 use anyhow::Result;
+use design_schema::comparisons::Compared;
 use design_schema::manifest::StepKind;
 use design_schema::replay::sentence;
-use design_schema::scorecard::Compared;
 use serde::Serialize;
 use std::path::Path;
 

@@ -2,6 +2,7 @@
 
 use crate::divergence::Series;
 use crate::example::{Draft, FailedRun};
+use crate::merge_runs;
 use crate::replay::{MinimalFailure, Replay};
 use crate::trial::{Requirement, Trial};
 use judge::pool;
@@ -261,10 +262,6 @@ pub(crate) fn merged<M: Merge + Clone>(base: &M, run: &M) -> M {
 }
 
 /// Calls `run` with each of `runs` seeds and merges the results.
-pub fn pool_runs<T: Merge + Default>(runs: u64, mut run: impl FnMut(u64) -> T) -> T {
-    let mut pooled = T::default();
-    for seed in pool::seeds(runs) {
-        pooled.merge(&run(seed));
-    }
-    pooled
+pub fn pool_runs<T: Merge + Default>(runs: u64, run: impl FnMut(u64) -> T) -> T {
+    merge_runs(pool::seeds(runs).map(run))
 }

@@ -3,8 +3,7 @@
 mod note;
 
 use crate::verdict::{Kind, TestId, Verdict};
-use crate::worksheet::{Asks, Outcome, Question, Sheet, Side, ZERO_RULE};
-use std::collections::BTreeMap;
+use crate::worksheet::{Asks, Outcome, Question, Rebuttals, Sheet, Side, ZERO_RULE};
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -30,9 +29,6 @@ pub fn as_asked(
 ) -> Verdict {
     with_rebuttals(folder, place, path, questions, &Rebuttals::new(), truths)
 }
-
-/// Why each wrong mechanism is wrong, by question id and then by mechanism key.
-pub type Rebuttals = BTreeMap<String, BTreeMap<String, String>>;
 
 /// Like [`as_asked`], but a learner who chooses a wrong mechanism is told why it is wrong.
 pub fn with_rebuttals(
