@@ -2,8 +2,7 @@
 
 use crate::FOLDER;
 use crate::sizing::{DISKS, Needs, Resource, World, designs_in_brief};
-use crate::system::{Pod, Totals, steady};
-use crate::trial::pooled;
+use crate::system::{Pod, Totals, pooled, steady};
 use design_kit::experiment::Experiment;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use design_kit::units::{Bytes, bytes, gb, kb, tb};

@@ -1,8 +1,7 @@
 //! Searches for the cheapest configuration that meets the SLO in simulation.
 
 use crate::sizing::{Choice, Layout, P99_SLO, World};
-use crate::system::{Pod, Totals, steady};
-use crate::trial::pooled;
+use crate::system::{Pod, Totals, pooled, steady};
 use design_kit::units::Dollars;
 use judge::Percent;
 use sim::{ms, secs};

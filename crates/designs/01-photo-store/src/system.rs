@@ -5,8 +5,11 @@
 //! random stream, so two designs get the same reads.
 
 mod measure;
+mod run;
 
 pub use measure::{SLOW_LATENCY, Totals};
+pub use run::pooled;
+pub(crate) use run::{run_once, simulated};
 
 use crate::sizing::{Choice, DISKS, World};
 use design_kit::Simulation;

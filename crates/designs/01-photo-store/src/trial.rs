@@ -7,10 +7,10 @@ use crate::comparison::Pair;
 use crate::knobs::{HIT_RATE, IMAGES, MACHINES_DOWN, PODS, REQUEST_RATE};
 use crate::lab::settings_for;
 use crate::sizing::{Choice, designs_in_brief};
-use crate::system::{Pod, PodRun, Totals};
+use crate::system::{Pod, Totals, run_once, simulated};
 use design_kit::comparison::{ReportedPhase, SideNames};
 use design_kit::divergence::Series;
-use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::experiment::{Experiment, ScenarioSpec};
 use design_kit::format::percentage;
 use design_kit::replay::{Replay, sentence};
 use design_kit::trial::{Metric, Objective};
@@ -51,27 +51,6 @@ fn reads_p99(e: &Evidence) -> Time {
 
 /// The latency of a read that never completes.
 const NEVER: Time = Time::MAX;
-
-/// Caps the simulation's size. A pod with more machines is over every budget anyway.
-const MAX_MACHINES: u32 = 120;
-
-/// The pod with its machine count capped.
-fn simulated(pod: &Pod) -> Pod {
-    let choice = Choice { machines: pod.choice.machines.min(MAX_MACHINES), ..pod.choice };
-    Pod { choice, ..pod.clone() }
-}
-
-/// Runs a pod and measures its last phase. The earlier ones are warm-up.
-fn run_once(pod: &Pod, seed: u64) -> Totals {
-    PodRun::new(&simulated(pod), seed)
-        .finish()
-        .totals_of(pod.phases.len() - 1)
-}
-
-/// Runs a pod with each of `runs` seeds and pools the results.
-pub fn pooled(pod: &Pod, runs: u64) -> Totals {
-    pool_runs(runs, |seed| run_once(pod, seed))
-}
 
 impl Experiment for Totals {
     const FOLDER: &'static str = FOLDER;

@@ -3,8 +3,10 @@
 use crate::lab::{LAB, system_with};
 use crate::policy::OnError;
 use crate::rules::NoCoalescing;
-use crate::trial::pooled;
+use crate::system::SystemRun;
 use design_kit::lab::{Fact, worksheet_answers};
+use design_kit::merge_runs;
+use judge::pool;
 use sim::secs;
 
 /// The number of runs to average, because the first second varies a lot from run to run.
@@ -13,7 +15,8 @@ const RUNS: u64 = 40;
 /// Queries in the first second after one node restarts cold, with no coalescing.
 fn first_second() -> Fact {
     let system = system_with("emptied=1 run_lasts=20");
-    let totals = pooled(&system, RUNS, &|| Box::new(NoCoalescing { after: OnError::GiveUp }));
+    let run = |seed| SystemRun::new(&system, Box::new(NoCoalescing { after: OnError::GiveUp }), seed);
+    let totals = merge_runs(pool::seeds(RUNS).map(|seed| run(seed).finish().totals()));
     let queries = totals.span(system.fault_start, system.fault_start + secs(1)).queries as f64 / RUNS as f64;
     let label = "Queries in the first second after one node restarts cold, with no coalescing (mean of 40 runs)";
     Fact::new("first_second", label, queries, "", 0)

@@ -14,7 +14,7 @@ use crate::system::{Slice, System, SystemRun, Totals, ratio};
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
-use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
+use design_kit::experiment::{Experiment, ScenarioSpec};
 use design_kit::format::percentage_near_limit;
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
@@ -106,11 +106,6 @@ pub(crate) fn database_load(e: &Evidence) -> f64 {
 pub(crate) fn recovery_time(e: &Evidence) -> Time {
     let (from, to) = e.scenario.system.measured_period;
     e.totals.recovery_time(from, to).unwrap_or(Time::MAX)
-}
-
-/// Runs a system with each of `runs` seeds and pools the results.
-pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals {
-    pool_runs(runs, |seed| SystemRun::new(system, policy(), seed).finish().totals())
 }
 
 impl Experiment for Measured {

@@ -1,12 +1,13 @@
 //! Step `calculate`: four formulas, checked against small cases, edge cases and the simulator.
 
 use crate::FOLDER;
+use crate::random_quorums::random_quorum_miss_rate;
 use crate::system::{Delays, Paired, Pairs, Settings, Setup, Work};
 use crate::trial::quorums::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 use models::quorum;
-use sim::{Dist, Stream, Time, ms};
+use sim::{Dist, Time, ms};
 
 /// The probability that a read misses the latest versions: `(copies, read, write, versions)`.
 pub type OlderThan = fn(u32, u32, u32, u32) -> Percent;
@@ -110,31 +111,6 @@ pub fn older_than(f: OlderThan) -> Formula {
     };
     let ask = "how many sets of R replicas are there in total, and how many of them contain no replica with the write?";
     Formula::new(FOLDER, "%", ask).cases(cases).case(cross_check)
-}
-
-/// The fraction of 100,000 reads that miss all of the last `versions` writes, with random quorums.
-pub(crate) fn random_quorum_miss_rate(copies: u32, read: u32, write: u32, versions: u32) -> f64 {
-    let mut rng = Stream::new(7, 1 << 32);
-    let mut random_quorum = |of: u32| {
-        let (mut mask, mut left) = (0_u32, of);
-        while left > 0 {
-            let bit = 1 << rng.below(0, u64::from(copies));
-            if mask & bit == 0 {
-                mask |= bit;
-                left -= 1;
-            }
-        }
-        mask
-    };
-    let samples = 100_000;
-    let mut missed = 0;
-    for _ in 0..samples {
-        let reads = random_quorum(read);
-        // Draw every write without short-circuiting, so that each read consumes the same random numbers.
-        let overlapping = (0..versions).filter(|_| random_quorum(write) & reads != 0).count();
-        missed += u32::from(overlapping == 0);
-    }
-    f64::from(missed) / f64::from(samples)
 }
 
 /// Checks `answered` against fixed cases and the simulator.

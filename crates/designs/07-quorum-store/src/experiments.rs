@@ -1,6 +1,6 @@
 //! Simulations of published results, which the ledger recomputes.
 
-use crate::calculate::random_quorum_miss_rate;
+use crate::random_quorums::random_quorum_miss_rate;
 use crate::rules;
 use crate::system::{Delays, Paired, Pairs, Settings, Setup, StoreRun, When, Work};
 use design_kit::lab::SEED;

@@ -3,9 +3,10 @@
 use crate::lab::LAB;
 use crate::rules::{Merge, Rule};
 use crate::system::{Delays, Merged, Setup, StoreRun};
-use crate::trial::merging::{FAULT_DURATION, baskets, first_zone_partitioned};
+use crate::workload::{FAULT_DURATION, baskets, first_zone_partitioned};
 use crate::{DESIGN, tail};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
+use design_kit::merge_runs;
 use sim::Time;
 
 /// A number from the brief, as `design.toml` declares it.
@@ -35,12 +36,8 @@ pub(crate) fn bill() -> [Fact; 3] {
 
 /// Pools runs of the basket workload, because a single one has only a few hundred items.
 fn run_baskets(setup: &Setup, merge: Merge, runs: u64) -> Merged {
-    let mut all = Merged::default();
-    for seed in SEED..SEED + runs {
-        let rule = Rule { merge, repair_after: Time::ZERO };
-        all.merge(&StoreRun::new(setup, &|| Box::new(rule), seed).finish().merged());
-    }
-    all
+    let rule = Rule { merge, repair_after: Time::ZERO };
+    merge_runs((SEED..SEED + runs).map(|seed| StoreRun::new(setup, &|| Box::new(rule), seed).finish().merged()))
 }
 
 /// Runs the operate step's baskets (R = 2, W = 1) through a 15 s partition.

@@ -1,8 +1,8 @@
 //! The debrief's static figures. They use the same seed as the facts.
 
-use crate::attack::{Attack, diagram};
+use crate::diagram::diagram;
 use crate::lab::LAB;
-use crate::timeline::{self, LOST, ReadRepair, after};
+use crate::timeline::{self, Attack, LOST, ReadRepair, after};
 use design_kit::lab::facts_of;
 use figures::{About, Drawing, Scatter};
 use sim::{Time, ms};

@@ -4,8 +4,8 @@ use crate::parameters::Parameters;
 use crate::policy::Version;
 use crate::system::{Merged, Setup, StoreFault};
 use crate::timeline::{Attack, History};
-use crate::trial::merging::{self, Probes};
-use crate::{attack, facts, rules};
+use crate::trial::merging::Probes;
+use crate::{attack, facts, rules, workload};
 use design_kit::lab::Fact;
 use design_kit::replay::Replay;
 use sim::Time;
@@ -17,7 +17,7 @@ pub use crate::trial::example::items::is_cause;
 pub use crate::trial::variation::Variation;
 
 /// The duration of a partition or a zone outage.
-pub const FAULT_DURATION: Time = merging::FAULT_DURATION;
+pub const FAULT_DURATION: Time = workload::FAULT_DURATION;
 
 /// The setup for lab settings such as `read=2 write=2`.
 pub fn lab_setup(settings: &str) -> Setup {
@@ -26,12 +26,12 @@ pub fn lab_setup(settings: &str) -> Setup {
 
 /// The basket workload with these faults.
 pub fn baskets(faults: Vec<StoreFault>) -> Setup {
-    merging::baskets(faults)
+    workload::baskets(faults)
 }
 
 /// Partitions the first zone from the others.
 pub fn first_zone_partitioned(lasting: Time) -> StoreFault {
-    merging::first_zone_partitioned(lasting)
+    workload::first_zone_partitioned(lasting)
 }
 
 /// One bit for each update that a version descends from, including its own.

@@ -16,6 +16,7 @@ pub mod attack;
 pub mod calculate;
 pub mod choose;
 mod comparison;
+mod diagram;
 pub mod experiments;
 pub mod facts;
 pub mod figure;
@@ -31,12 +32,14 @@ mod overview;
 mod parameters;
 pub mod policy;
 pub mod predict;
+mod random_quorums;
 pub mod rules;
 mod settings;
 pub mod system;
 pub mod tail;
 pub mod timeline;
 pub mod trial;
+mod workload;
 
 use design_kit::Design;
 

@@ -4,7 +4,8 @@
 
 use crate::policy::Answer;
 use crate::system::{Baskets, Setup, Work};
-use crate::trial::merging::{FAULT_DURATION, Measured, OUT_OF_DATE, baskets, first_zone_down, first_zone_partitioned};
+use crate::trial::merging::{Measured, OUT_OF_DATE};
+use crate::workload::{FAULT_DURATION, baskets, first_zone_down, first_zone_partitioned};
 use crate::{FOLDER, invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;

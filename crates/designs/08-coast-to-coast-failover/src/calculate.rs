@@ -5,7 +5,8 @@ use crate::format::hours_of;
 use crate::parameters::Parameters;
 use crate::repair::{self, Givens};
 use crate::rules::Timed;
-use crate::system::{Outcome, pooled};
+use crate::system::{Outcome, run_once};
+use design_kit::experiment::pool_runs;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 use sim::{Time, ms, secs};
@@ -344,5 +345,6 @@ pub fn longest_freeze(f: LongestFreeze) -> Formula {
 /// Simulates the brief's 43 s partition, with a promotion after 12 s and a freeze after 10 s.
 fn simulated() -> Outcome {
     let rule = Timed { promote_after: secs(12), freeze_after: secs(10), max_lag: secs(5) };
-    pooled(5, &Parameters::default().setup(0), &|| Box::new(rule))
+    let setup = Parameters::default().setup(0);
+    pool_runs(5, |seed| run_once(&setup, &|| Box::new(rule), seed))
 }

@@ -3,6 +3,7 @@
 use crate::knobs::PERMANENT_LOSS;
 use crate::parameters::Parameters;
 use crate::system::{Outcome, run_once};
+use design_kit::merge_runs;
 use models::{Input, Model, exactly, input, output};
 
 /// The experiments of this design.
@@ -85,10 +86,6 @@ pub const LOSS: Model = Model {
 /// Runs the lab's timeout policy, allowing up to 10 s of replication lag.
 fn run(parameters: Parameters) -> Outcome {
     let rule = Parameters { max_lag: 10.0, ..parameters }.policy();
-    let mut pooled = Outcome::default();
     // Use fixed seeds, independent of any verdict's sample.
-    for seed in 1..=5 {
-        pooled.merge(&run_once(&parameters.setup(seed), &|| Box::new(rule), seed));
-    }
-    pooled
+    merge_runs((1..=5).map(|seed| run_once(&parameters.setup(seed), &|| Box::new(rule), seed)))
 }

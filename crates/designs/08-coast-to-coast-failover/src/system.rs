@@ -27,7 +27,7 @@ use store::Store;
 pub use faults::{SiteFault, SiteFaultKind, Way, flapping};
 pub use measure::{Outcome, PAGE_CALLS, PAGE_WORK, PROMOTED, SINGLE_WRITER, Span, WRITES_RESUME, overlap};
 pub use run::FailoverRun;
-pub(crate) use run::{PolicyOf, pooled, run_once};
+pub(crate) use run::{PolicyOf, run_once};
 
 // The nodes of the table above.
 pub(crate) const EAST_STORE: Id = 0;

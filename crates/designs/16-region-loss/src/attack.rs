@@ -1,14 +1,15 @@
 //! Step `attack`: a temporary outage of one service that prevents others from ever restarting.
 
+use crate::FOLDER;
 use crate::comparison::{Pair, still_down};
 use crate::knobs::{self, BuiltInPolicy, KNOBS};
 use crate::plane::{NAMES, Plane, SERVICES, Service};
 use crate::system::{System, SystemRun};
-use crate::{FOLDER, mins};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::{Fact, LabSettings};
 use design_kit::replay::Replay;
+use design_kit::units::mins;
 use judge::replay::Lab;
 use judge::verdict::Verdict;
 use judge::{at_least, at_most};

@@ -2,12 +2,12 @@
 
 use crate::comparison::Pair;
 use crate::knobs::{self, KNOBS};
-use crate::mins;
 use crate::overview::{ANSWERS, OVERVIEW};
 use crate::plane::Plane;
 use crate::system::{System, SystemRun};
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use design_kit::units::mins;
 
 pub(crate) fn system(values: &KnobValues) -> System {
     System {

@@ -1,7 +1,7 @@
 //! Calls a policy with made-up observations, to tell apart mistakes that look alike in a run.
 
-use crate::mins;
 use crate::policy::{Answer, Observation};
+use design_kit::units::mins;
 use judge::{Percent, percent};
 
 /// What a policy would do. None of it happened in a run, so a verdict must present it as a hypothetical.

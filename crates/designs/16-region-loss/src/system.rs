@@ -5,10 +5,10 @@
 
 pub(crate) mod journal;
 
-use crate::mins;
 use crate::plane::{MINUTES, Plane, Service};
 use crate::policy::{Answer, Observation, Order};
 use design_kit::Simulation;
+use design_kit::units::mins;
 use judge::Percent;
 use sim::parts::place;
 use sim::{Cx, Dist, Health, Id, Node, NodeView, Sim, Stream, Time, secs};

@@ -3,6 +3,7 @@
 mod behaviour;
 pub(crate) mod example;
 
+use crate::FOLDER;
 use crate::comparison::Pair;
 use crate::knobs::{BuiltInPolicy, POLICY};
 use crate::orders::{self, Log, Recorder};
@@ -10,13 +11,13 @@ use crate::plane::Service;
 use crate::policy::{Answer, Rule};
 use crate::probes::Probes;
 use crate::system::{END, Minute, System, SystemRun, Totals};
-use crate::{FOLDER, mins};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec};
 use design_kit::format::{fraction, percentage, percentage_near_limit};
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
+use design_kit::units::mins;
 use design_kit::{Axis, Comparison};
 use judge::replay::Lab;
 use judge::{Bound, Percent};

@@ -6,7 +6,8 @@ use crate::comparison::merging::replay;
 use crate::format::{fraction, percentage};
 use crate::policy::Answer;
 use crate::rules::{Merge, Rule};
-use crate::system::{Baskets, Merged, PolicyOf, Repair, Settings, Setup, StoreFault, StoreFaultKind, StoreRun, Work};
+use crate::system::{Merged, PolicyOf, Setup, StoreRun};
+use crate::workload::baskets;
 use design_kit::Axis;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -16,30 +17,10 @@ use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
 use judge::replay::Lab;
 use judge::{Bound, Percent};
-use sim::{Time, secs};
+use sim::Time;
 use std::ops::Deref;
 
 pub use super::probes::Probes;
-
-/// The basket workload, with N = 3, R = 2 and W = 1. After 50 ms, a read continues with one reply.
-pub(crate) fn baskets(faults: Vec<StoreFault>) -> Setup {
-    let settings = Settings { repair: Repair::AfterReads, ..Settings::of(3, 2, 1) };
-    Setup { settings, work: Work::Baskets(Baskets::default()), faults, ..Setup::default() }
-}
-
-/// The duration of a partition or a zone outage.
-pub(crate) const FAULT_DURATION: Time = secs(15);
-const FAULT_START: Time = secs(5);
-
-/// Partitions the first zone from the others.
-pub(crate) fn first_zone_partitioned(lasting: Time) -> StoreFault {
-    StoreFault { kind: StoreFaultKind::FirstZonePartitioned, from: FAULT_START, lasting }
-}
-
-/// Takes the first zone's replicas down. They recover with their data.
-pub(crate) fn first_zone_down() -> StoreFault {
-    StoreFault { kind: StoreFaultKind::ZonesDown(1), from: FAULT_START, lasting: FAULT_DURATION }
-}
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;

@@ -9,7 +9,6 @@ use super::{
 use crate::policy::{Policy, Site};
 use crate::repair;
 use design_kit::Simulation;
-use design_kit::experiment::pool_runs;
 use sim::properties::Properties;
 use sim::{Clock, Dist, Sim, Time, secs};
 use std::ops::{Deref, DerefMut};
@@ -20,11 +19,6 @@ pub(crate) type PolicyOf<'a> = &'a dyn Fn() -> Box<dyn Policy>;
 /// Measures one run.
 pub(crate) fn run_once(setup: &Setup, policy: PolicyOf<'_>, seed: u64) -> Outcome {
     FailoverRun::new(setup, policy, seed).finish().outcome()
-}
-
-/// Runs a setup with each of `runs` seeds and pools the results.
-pub(crate) fn pooled(runs: u64, setup: &Setup, policy: PolicyOf<'_>) -> Outcome {
-    pool_runs(runs, |seed| run_once(setup, policy, seed))
 }
 
 /// The entries of `log` after its common prefix with `winner`.

@@ -1,13 +1,13 @@
 //! Chooses the few orders and events that explain a chart.
 
 use super::{Run, Symptom};
-use crate::mins;
 use crate::plane::Service;
 use crate::system::journal::Decision;
 use crate::system::{END, System};
 use crate::trial::PEAK_MINUTES;
 use design_kit::example::{Call, Event, Story};
 use design_kit::format::{fraction, percentage};
+use design_kit::units::mins;
 use figures::number;
 use judge::Percent;
 use sim::{Time, secs};
