@@ -1,15 +1,15 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::attack::{self, Attack, Outcome};
-use crate::knobs::KNOBS;
 use crate::lab;
-use crate::sizing::{Layout, World};
-use crate::system::Pod;
+use crate::lab::knobs::KNOBS;
+use crate::model::sizing::{Layout, World};
+use crate::model::system::Pod;
+use crate::verdicts::attack::{self, Attack, Outcome};
 use design_kit::attack::AttackOutcome;
 use design_kit::replay::Replay;
 use judge::replay::Lab;
 
-pub use crate::sampling::sample;
+pub use crate::lab::sampling::sample;
 
 /// The pod that the lab starts with.
 pub fn default_pod(layout: Layout) -> Pod {
