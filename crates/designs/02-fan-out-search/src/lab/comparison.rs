@@ -1,7 +1,7 @@
 //! Presents two policies on the same queries, for the lab and for replays.
 
-use crate::policy::Policy;
-use crate::system::{Cell, CellRun, Totals};
+use crate::model::policy::Policy;
+use crate::model::system::{Cell, CellRun, Totals};
 use design_kit::comparison::progress_until;
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

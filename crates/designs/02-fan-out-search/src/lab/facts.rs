@@ -1,9 +1,9 @@
 //! The numbers that the design's pages quote by key.
 
 use crate::lab::{self, LAB};
-use crate::policy::{Action, Observation, Policy};
-use crate::rules::HedgeAfter;
-use crate::system::{Cell, CellRun};
+use crate::model::policy::{Action, Observation, Policy};
+use crate::model::rules::HedgeAfter;
+use crate::model::system::{Cell, CellRun};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use judge::percent;
 use sim::ms;

@@ -1,15 +1,22 @@
 //! The lab: no hedging compared with hedging, on the same arrivals.
 
-use crate::comparison::{MAX_EXTRA_PERCENT, NO_HEDGING, Names, Pair, Reported};
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Policy;
-use crate::rules::{HedgeAfter, NeverHedge};
-use crate::system::{Cell, LEAF_QUANTILES, Storm};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod recording;
+pub(crate) mod sampling;
+
+use crate::model::policy::Policy;
+use crate::model::rules::{HedgeAfter, NeverHedge};
+use crate::model::system::{Cell, LEAF_QUANTILES, Storm};
+use comparison::{MAX_EXTRA_PERCENT, NO_HEDGING, Names, Pair, Reported};
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 use design_kit::replay::sentence;
 use judge::percent;
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
 use sim::{Time, ms};
 
 /// The end of each phase of a run with a storm, in ms. The storm is the third phase.

@@ -1,10 +1,10 @@
 //! Records the lab's hedging side for the essay's grid figures. A budget of 0 stands for no hedging.
 
-use crate::policy::{Action, Policy};
-use crate::rules::NeverHedge;
-use crate::system::journal::{Entry, Response, Step};
-use crate::system::{Cell, CellRun, Leaf};
-use crate::{knobs, lab};
+use crate::lab::{self, knobs};
+use crate::model::policy::{Action, Policy};
+use crate::model::rules::NeverHedge;
+use crate::model::system::journal::{Entry, Response, Step};
+use crate::model::system::{Cell, CellRun, Leaf};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};

@@ -3,7 +3,7 @@
 mod query;
 mod storm;
 
-use crate::{knobs, lab};
+use crate::lab::{self, knobs};
 use design_kit::lab::KnobValues;
 use design_kit::recording::Samples;
 

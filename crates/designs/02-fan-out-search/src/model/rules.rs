@@ -1,6 +1,6 @@
 //! The built-in policies, which the lab shows and answers are compared with, and the settings that select one.
 
-use crate::policy::{Action, Observation, Policy};
+use crate::model::policy::{Action, Observation, Policy};
 use judge::Percent;
 use sim::Time;
 

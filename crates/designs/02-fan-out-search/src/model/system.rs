@@ -13,7 +13,7 @@ pub use measure::Totals;
 pub use root::Root;
 pub(crate) use root::{MAX_POLICY_CALLS, MIN_CALL_INTERVAL};
 
-use crate::policy::Policy;
+use crate::model::policy::Policy;
 use design_kit::Simulation;
 use design_kit::slices::Slice;
 use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};

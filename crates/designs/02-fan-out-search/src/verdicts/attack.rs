@@ -1,12 +1,12 @@
 //! Step `attack`: a slowdown, within set bounds, that breaks unlimited hedging but not hedging with a budget.
 
 use crate::FOLDER;
-use crate::comparison::{MAX_EXTRA_PERCENT, Names, Pair, Reported};
-use crate::knobs::{self, KNOBS};
-use crate::policy::Policy;
-use crate::rules::HedgeAfter;
-use crate::system::{Cell, Storm, Totals};
-use crate::trial::pooled;
+use crate::lab::comparison::{MAX_EXTRA_PERCENT, Names, Pair, Reported};
+use crate::lab::knobs::{self, KNOBS};
+use crate::model::policy::Policy;
+use crate::model::rules::HedgeAfter;
+use crate::model::system::{Cell, Storm, Totals};
+use crate::verdicts::trial::pooled;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::format::fraction;

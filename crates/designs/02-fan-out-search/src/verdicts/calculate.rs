@@ -1,10 +1,10 @@
 //! Step `calculate`: four formulas, checked against published numbers, properties and the simulator.
 
 use crate::FOLDER;
-use crate::policy::Policy;
-use crate::rules::{HedgeAfter, NeverHedge};
-use crate::system::Cell;
-use crate::trial::pooled;
+use crate::model::policy::Policy;
+use crate::model::rules::{HedgeAfter, NeverHedge};
+use crate::model::system::Cell;
+use crate::verdicts::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 use sim::{Time, ms};

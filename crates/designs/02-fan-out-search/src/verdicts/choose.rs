@@ -1,10 +1,11 @@
 //! Step `choose`: settings for three services.
 
-use crate::rules::Settings;
-use crate::settings::{SETTINGS, candidate};
-use crate::system::Cell;
-use crate::trial::{Candidate, Measured, P99_LATENCY, PAGE_TIMEOUT, Setup};
-use crate::{lab, misconceptions};
+use crate::lab;
+use crate::model::rules::Settings;
+use crate::model::system::Cell;
+use crate::verdicts::misconceptions;
+use crate::verdicts::settings::{SETTINGS, candidate};
+use crate::verdicts::trial::{Candidate, Measured, P99_LATENCY, PAGE_TIMEOUT, Setup};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 use sim::{Time, secs};

@@ -3,8 +3,8 @@
 //! A verdict names a misconception only if its signature matches the measurements. In a choose step, changing a setting
 //! that it blames must also help.
 
-use crate::system::Cell;
-use crate::trial::{
+use crate::model::system::Cell;
+use crate::verdicts::trial::{
     COMPLETE_RESPONSES, EXTRA_REQUESTS, Evidence, P99_LATENCY, PAGE_TIMEOUT, budget_used_up, cell, format_budget,
     format_time, hedge_budget, measured,
 };

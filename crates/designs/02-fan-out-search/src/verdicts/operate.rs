@@ -1,9 +1,10 @@
 //! Step `operate`: the scenarios in which a learner's policy is tested, and its claim.
 
-use crate::policy::Policy;
-use crate::system::Storm;
-use crate::trial::{MEDIAN_LATENCY, Measured, Setup};
-use crate::{lab, misconceptions};
+use crate::lab;
+use crate::model::policy::Policy;
+use crate::model::system::Storm;
+use crate::verdicts::misconceptions;
+use crate::verdicts::trial::{MEDIAN_LATENCY, Measured, Setup};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 use sim::{Time, secs};

@@ -1,7 +1,7 @@
 //! Calls a policy with made-up inputs, so that feedback can tell similar failures apart.
 
-use crate::policy::{Action, Observation, Policy};
-use crate::system::{Cell, MAX_POLICY_CALLS, MIN_CALL_INTERVAL};
+use crate::model::policy::{Action, Observation, Policy};
+use crate::model::system::{Cell, MAX_POLICY_CALLS, MIN_CALL_INTERVAL};
 use sim::{Time, ms};
 
 /// The original requests in 5 s at peak load.

@@ -5,12 +5,12 @@ pub(crate) mod example;
 mod feedback;
 
 use crate::FOLDER;
-use crate::comparison::{NO_HEDGING, Names, Pair, Reported};
-use crate::knobs::{self, KNOBS};
-use crate::policy::Policy;
-use crate::probes::Probes;
-use crate::rules::{Hedge, NeverHedge, Settings};
-use crate::system::{Cell, CellRun, Totals};
+use crate::lab::comparison::{NO_HEDGING, Names, Pair, Reported};
+use crate::lab::knobs::{self, KNOBS};
+use crate::model::policy::Policy;
+use crate::model::rules::{Hedge, NeverHedge, Settings};
+use crate::model::system::{Cell, CellRun, Totals};
+use crate::verdicts::probes::Probes;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Chosen, Experiment, ScenarioSpec, pool_runs};
@@ -150,7 +150,7 @@ impl sim::parts::Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 5;
     const MAX_RUNS: u64 = 20;
 

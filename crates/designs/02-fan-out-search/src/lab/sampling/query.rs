@@ -2,10 +2,10 @@
 //!
 //! Times are in whole milliseconds since the query arrived, so that the numbers in a frame add up.
 
-use crate::policy::Policy;
-use crate::recording::p90_arrival;
-use crate::system::journal::{Movement, Stage};
-use crate::system::{Cell, CellRun};
+use crate::lab::recording::p90_arrival;
+use crate::model::policy::Policy;
+use crate::model::system::journal::{Movement, Stage};
+use crate::model::system::{Cell, CellRun};
 use design_kit::journal;
 use design_kit::lab::SEED;
 use design_kit::recording::Samples;

@@ -1,8 +1,8 @@
 //! The cell in a storm: the load on the leaves, a few of their queues, and the responses that come of it.
 
-use crate::policy::Policy;
-use crate::system::journal::{Movement, Stage};
-use crate::system::{Cell, CellRun, Storm};
+use crate::model::policy::Policy;
+use crate::model::system::journal::{Movement, Stage};
+use crate::model::system::{Cell, CellRun, Storm};
 use design_kit::journal;
 use design_kit::lab::SEED;
 use design_kit::recording::Samples;

@@ -1,7 +1,7 @@
 //! What the cell records, for the example of a failure and for the essay's figures.
 
 use super::Key;
-use crate::policy::{Action, Observation};
+use crate::model::policy::{Action, Observation};
 use sim::Time;
 
 /// An entry in the journal.

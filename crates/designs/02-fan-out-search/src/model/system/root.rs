@@ -3,7 +3,7 @@
 use super::journal::{Entry, Movement, Response, Stage, Step};
 use super::measure::Totals;
 use super::{Cell, Job, Key, Msg};
-use crate::policy::{Action, Observation, Policy};
+use crate::model::policy::{Action, Observation, Policy};
 use design_kit::journal;
 use design_kit::slices::{SLICE, Slice};
 use sim::parts::{self, Arrivals, InFlight, Phases, Window, slice_at};

@@ -2,10 +2,10 @@
 
 mod moments;
 
-use crate::policy::{Action, Observation};
-use crate::system::journal::{Entry, Response, Step};
-use crate::system::{Cell, Storm};
-use crate::trial::{COMPLETE_RESPONSES, EXTRA_REQUESTS, Measured, measured, measured_phase};
+use crate::model::policy::{Action, Observation};
+use crate::model::system::journal::{Entry, Response, Step};
+use crate::model::system::{Cell, Storm};
+use crate::verdicts::trial::{COMPLETE_RESPONSES, EXTRA_REQUESTS, Measured, measured, measured_phase};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::timeline::windows;
 use figures::{About, TimeSeries};

@@ -4,8 +4,8 @@ use super::{
     COMPLETE_RESPONSES, EXTRA_REQUESTS, Evidence, P99_LATENCY, budget_used_up, cell, format_budget, format_time,
     hedge_budget, measured, measured_phase,
 };
-use crate::comparison::MAX_EXTRA_PERCENT;
-use crate::system::Totals;
+use crate::lab::comparison::MAX_EXTRA_PERCENT;
+use crate::model::system::Totals;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::fraction;
 use design_kit::trial::Objective;

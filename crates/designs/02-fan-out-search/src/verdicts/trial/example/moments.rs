@@ -1,10 +1,10 @@
 //! Lists the fault, and what happened to one leaf request of one query.
 
 use super::{Run, Symptom};
-use crate::policy::{Action, Observation};
-use crate::system::MAX_POLICY_CALLS;
-use crate::system::journal::{Entry, Response, Step};
-use crate::trial::measured;
+use crate::model::policy::{Action, Observation};
+use crate::model::system::MAX_POLICY_CALLS;
+use crate::model::system::journal::{Entry, Response, Step};
+use crate::verdicts::trial::measured;
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::fraction;
 use figures::number;
