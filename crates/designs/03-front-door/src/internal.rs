@@ -1,16 +1,16 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::facts;
-use crate::system::Fault;
+use crate::lab::facts;
+use crate::model::system::Fault;
 use design_kit::lab::Fact;
 use sim::Time;
 
-pub use crate::probes::Probes;
-pub use crate::sampling::sample;
-pub use crate::scenarios::system;
-pub use crate::system::journal::Entry;
-pub use crate::trial::example::moments::typical_second;
-pub use crate::variation::Variation;
+pub use crate::lab::sampling::sample;
+pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::probes::Probes;
+pub use crate::verdicts::scenarios::system;
+pub use crate::verdicts::trial::example::moments::typical_second;
+pub use crate::verdicts::variation::Variation;
 
 /// Whether a fault affects a server at a given time.
 pub fn fault_affects(fault: &Fault, server: u32, now: Time) -> bool {

@@ -1,6 +1,6 @@
 //! Presents two policies on the same requests, for the lab and for replays.
 
-use crate::system::{Fault, System, SystemRun, Totals, ratio};
+use crate::model::system::{Fault, System, SystemRun, Totals, ratio};
 use design_kit::comparison::{Side, join_summaries, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

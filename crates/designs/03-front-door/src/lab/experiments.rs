@@ -1,7 +1,7 @@
 //! Simulations of published results, which the ledger recomputes.
 
-use crate::rules::PowerOfChoices;
-use crate::system::{System, SystemRun};
+use crate::model::rules::PowerOfChoices;
+use crate::model::system::{System, SystemRun};
 use design_kit::lab::SEED;
 use models::{Model, exactly, input, output};
 use sim::{Stream, Time, ms, secs};

@@ -1,8 +1,8 @@
 //! The numbers that the design's pages quote by key.
 
 use crate::lab::{LAB, system_with};
-use crate::rules::AtRandom;
-use crate::system::{SystemRun, Totals};
+use crate::model::rules::AtRandom;
+use crate::model::system::{SystemRun, Totals};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 
 /// The number of one-minute runs to pool. At 90% load, queues stay long for seconds, so one run is too noisy.

@@ -1,13 +1,20 @@
 //! The lab, which runs two load-balancing policies on the same requests while some servers are faulty.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, BuiltInPolicy, FaultType, KNOBS, NEVER};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Policy;
-use crate::rules::{AtRandom, CappedEjection, LeastConnections, LoadShedding, PowerOfChoices, RoundRobin, Ties};
-use crate::system::{Fault, System, SystemRun};
+pub(crate) mod comparison;
+pub mod experiments;
+pub mod facts;
+mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::policy::Policy;
+use crate::model::rules::{AtRandom, CappedEjection, LeastConnections, LoadShedding, PowerOfChoices, RoundRobin, Ties};
+use crate::model::system::{Fault, System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::{BuiltInPolicy, FaultType, KNOBS, NEVER};
+use overview::{ANSWERS, OVERVIEW};
 use sim::{Time, ms, secs, us};
 
 /// The system for a set of knob values.

@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, BuiltInPolicy, FaultType};
+use crate::lab::knobs::{self, BuiltInPolicy, FaultType};
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 /// One server fails fast, for a minute.

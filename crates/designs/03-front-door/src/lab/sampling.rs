@@ -1,9 +1,9 @@
 //! Samples where the load balancer sends requests and what each server holds, for the essay's system figures.
 
-use crate::knobs::{self, BuiltInPolicy};
 use crate::lab;
-use crate::system::journal::Entry;
-use crate::system::{Fault, LoadBalancers, Outcome, Server, System, SystemRun, ratio};
+use crate::lab::knobs::{self, BuiltInPolicy};
+use crate::model::system::journal::Entry;
+use crate::model::system::{Fault, LoadBalancers, Outcome, Server, System, SystemRun, ratio};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;

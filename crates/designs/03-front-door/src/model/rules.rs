@@ -1,7 +1,7 @@
 //! The built-in policies, which the lab shows and answers are compared with.
 
-use crate::policy::{Answer, Choice, Counts, Fleet, Policy, Server, View, Weights};
-use crate::system::journal::{Entry, Weighed};
+use crate::model::policy::{Answer, Choice, Counts, Fleet, Policy, Server, View, Weights};
+use crate::model::system::journal::{Entry, Weighed};
 use design_kit::journal;
 use sim::{Stream, Time};
 use std::cell::Cell;

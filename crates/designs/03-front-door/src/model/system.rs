@@ -13,7 +13,7 @@ pub(crate) use load_balancers::Outcome;
 pub use measure::{Slice, Totals, ratio};
 pub use server::Server;
 
-use crate::policy::Policy;
+use crate::model::policy::Policy;
 use design_kit::Simulation;
 use sim::parts::Key;
 use sim::{Dist, Sim, Time, ms, secs};

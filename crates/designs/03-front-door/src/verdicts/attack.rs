@@ -1,10 +1,10 @@
 //! Step `attack`: find a bounded fault at which one load-balancing policy misses its target and another meets it.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::rules::{LeastConnections, Ties};
-use crate::system::{Fault, System, SystemRun};
-use crate::trial::{format_percent, format_time, pooled};
+use crate::lab::comparison::Pair;
+use crate::model::rules::{LeastConnections, Ties};
+use crate::model::system::{Fault, System, SystemRun};
+use crate::verdicts::trial::{format_percent, format_time, pooled};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::Fact;

@@ -1,10 +1,10 @@
 //! Step `calculate`: checks four formulas against hand-calculated cases, their properties and the simulator.
 
 use crate::FOLDER;
-use crate::policy::Policy;
-use crate::rules::{LeastConnections, PowerOfChoices, Ties};
-use crate::system::{Fault, System};
-use crate::trial::pooled;
+use crate::model::policy::Policy;
+use crate::model::rules::{LeastConnections, PowerOfChoices, Ties};
+use crate::model::system::{Fault, System};
+use crate::verdicts::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::Percent;
 use models::balancing;

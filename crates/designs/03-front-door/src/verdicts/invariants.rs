@@ -5,7 +5,7 @@
 mod cluster;
 mod story;
 
-use crate::policy::Answer;
+use crate::model::policy::Answer;
 use cluster::{Cluster, SERVERS, Symptom};
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use sim::{Time, secs};

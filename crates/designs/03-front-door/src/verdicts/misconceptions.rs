@@ -3,9 +3,9 @@
 //! A verdict names a misconception only if its signature matches the measurements. Otherwise it summarises
 //! them.
 
-use crate::system::System;
-use crate::trial::summary::{equal_share, faulty_servers, faulty_share, healthy_load, healthy_share};
-use crate::trial::{ERROR_RATE, Evidence, LEAST_USED_SHARE, SUCCESS_RATE, format_percent};
+use crate::model::system::System;
+use crate::verdicts::trial::summary::{equal_share, faulty_servers, faulty_share, healthy_load, healthy_share};
+use crate::verdicts::trial::{ERROR_RATE, Evidence, LEAST_USED_SHARE, SUCCESS_RATE, format_percent};
 use design_kit::trial::{Misconception, Objective};
 use sim::Time;
 

@@ -1,7 +1,7 @@
 //! Calls a learner's weights with made-up inputs, so that feedback can tell similar failures apart.
 
-use crate::policy::{Answer, Fleet, Server};
-use crate::rules::effective_weight;
+use crate::model::policy::{Answer, Fleet, Server};
+use crate::model::rules::effective_weight;
 use sim::ms;
 
 /// The weights that an answer gives to made-up servers, relative to a healthy one.

@@ -1,10 +1,10 @@
 //! The scenarios that test a learner's weights.
 
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::system::{Fault, System};
-use crate::trial::{ERROR_RATE, Measured};
+use crate::model::policy::Answer;
+use crate::model::system::{Fault, System};
+use crate::verdicts::misconceptions;
+use crate::verdicts::trial::{ERROR_RATE, Measured};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::ClaimMeasurement;
 use sim::{Time, ms, secs};

@@ -5,12 +5,12 @@ pub(crate) mod example;
 pub(crate) mod summary;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::policy::{Answer, Fleet, Policy, Server, Weights};
-use crate::probes::{Probes, probe_weights};
-use crate::rules::{EqualWeights, FirstInvalidWeight, InvalidWeight, WeightedRandom};
-use crate::system::{System, SystemRun, Totals, ratio};
-use crate::variation::Variation;
+use crate::lab::comparison::Pair;
+use crate::model::policy::{Answer, Fleet, Policy, Server, Weights};
+use crate::model::rules::{EqualWeights, FirstInvalidWeight, InvalidWeight, WeightedRandom};
+use crate::model::system::{System, SystemRun, Totals, ratio};
+use crate::verdicts::probes::{Probes, probe_weights};
+use crate::verdicts::variation::Variation;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
@@ -138,7 +138,7 @@ impl sim::parts::Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     /// Some weights do well in most runs and badly in one in three, which a small sample could miss.
     const INITIAL_RUNS: u64 = 12;
     const MAX_RUNS: u64 = 48;

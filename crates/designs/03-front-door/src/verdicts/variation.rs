@@ -1,7 +1,7 @@
 //! Varies what the brief leaves open, so that weights can't rely on which servers fail, or when.
 
-use crate::policy::Policy;
-use crate::system::{Fault, System, SystemRun, Totals};
+use crate::model::policy::Policy;
+use crate::model::system::{Fault, System, SystemRun, Totals};
 use sim::{Stream, Time, ms, secs};
 
 /// A random stream that the simulation doesn't use.

@@ -1,7 +1,7 @@
 //! What the load balancer records, for the example of a failure and for recordings.
 
 use super::Outcome;
-use crate::policy::{Fleet, Server};
+use crate::model::policy::{Fleet, Server};
 use sim::Time;
 
 /// An entry in the journal.

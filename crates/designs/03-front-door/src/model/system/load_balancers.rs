@@ -3,7 +3,7 @@
 use super::journal::Entry;
 use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
-use crate::policy::{Choice, Counts, Policy, View};
+use crate::model::policy::{Choice, Counts, Policy, View};
 use design_kit::journal;
 use sim::parts::{Arrivals, Client, Next, RetryPolicy, Window, slice_at};
 use sim::{Cx, Id, Node, NodeView, Stream, Time};

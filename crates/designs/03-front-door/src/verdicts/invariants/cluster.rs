@@ -1,8 +1,8 @@
 //! The servers of a made-up case. Requests are split in exact proportion to the weights, and counted in bulk.
 
-use crate::policy::{Answer, Counts, View};
-use crate::rules::{effective_weight, weight_inputs};
-use crate::system::journal::Weighed;
+use crate::model::policy::{Answer, Counts, View};
+use crate::model::rules::{effective_weight, weight_inputs};
+use crate::model::system::journal::Weighed;
 use sim::{Time, ms, secs};
 use std::ops::Range;
 

@@ -2,7 +2,7 @@
 
 use super::cluster::{Decision, ROUND_PERIOD, Server, Symptom};
 use super::{Incident, MINUTE, RECOVERY};
-use crate::trial::example::moments::call;
+use crate::verdicts::trial::example::moments::call;
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, fraction};
 use design_kit::invariants::{Counterexample, Violation};

@@ -4,9 +4,9 @@ mod cause;
 pub(crate) mod moments;
 mod seconds;
 
-use crate::system::{System, ratio};
-use crate::trial::{ERROR_RATE, LATENCY_P99, LEAST_USED_SHARE, Measured, REJECTION_RATE};
-use crate::variation::Variation;
+use crate::model::system::{System, ratio};
+use crate::verdicts::trial::{ERROR_RATE, LATENCY_P99, LEAST_USED_SHARE, Measured, REJECTION_RATE};
+use crate::verdicts::variation::Variation;
 use design_kit::example::{Draft, FailedRun, duration};
 use figures::{About, TimeSeries};
 use seconds::{Counts, Second};

@@ -1,7 +1,7 @@
 //! Explains a failure that matches no misconception: where the traffic went, when it went wrong, and what to ask.
 
-use crate::system::System;
-use crate::trial::{Evidence, LEAST_USED_SHARE, format_percent};
+use crate::model::system::System;
+use crate::verdicts::trial::{Evidence, LEAST_USED_SHARE, format_percent};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::trial::Objective;
 use judge::Percent;

@@ -3,7 +3,7 @@
 use super::cause::Cause;
 use super::seconds::Counts;
 use super::{Run, Symptom};
-use crate::system::journal::Weighed;
+use crate::model::system::journal::Weighed;
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::{counted, fraction, grouped};
 use figures::number;

@@ -1,9 +1,9 @@
 //! Sums up the journal by second, which is how long each set of weights applies.
 
-use crate::rules::MAX_WEIGHT;
-use crate::system::Outcome;
-use crate::system::journal::{Entry, Weighed};
-use crate::trial::Measured;
+use crate::model::rules::MAX_WEIGHT;
+use crate::model::system::Outcome;
+use crate::model::system::journal::{Entry, Weighed};
+use crate::verdicts::trial::Measured;
 use design_kit::example::FailedRun;
 use sim::parts::{place, slice_at};
 use sim::{Time, secs};
