@@ -1,14 +1,14 @@
 //! Private items that the tests in `crates/designs/tests` and the book need.
 
-use crate::knobs::KNOBS;
 use crate::lab;
-use crate::system::{Slowdown, System};
+use crate::lab::knobs::KNOBS;
+use crate::model::system::{Slowdown, System};
 use sim::Time;
 
-pub use crate::recording::record;
-pub use crate::sampling::sample;
-pub use crate::system::journal::Entry;
-pub use crate::variation::Variation;
+pub use crate::lab::recording::record;
+pub use crate::lab::sampling::sample;
+pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::variation::Variation;
 
 /// The system for lab settings such as `failing=20`.
 pub fn lab_system(settings: &str) -> System {

@@ -1,6 +1,6 @@
 //! Rebuilds each attempt's history from the journal, for the essay's figures.
 
-use crate::system::journal::{Movement, Stage};
+use crate::model::system::journal::{Movement, Stage};
 use design_kit::journal;
 use sim::Time;
 use std::collections::BTreeMap;

@@ -1,8 +1,8 @@
 //! Reproduces published results in simulation. The ledger calls these in the same way as closed-form models.
 
-use crate::contention::CONTENTION;
-use crate::rules::RetryUpTo;
-use crate::system::{Slowdown, System, SystemRun};
+use crate::lab::contention::CONTENTION;
+use crate::model::rules::RetryUpTo;
+use crate::model::system::{Slowdown, System, SystemRun};
 use design_kit::lab::SEED;
 use judge::percent;
 use models::{Input, Model, exactly, input, output};

@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::policy::Answer;
-use crate::rules::{Breaker, BudgetAndBreaker, NeverRetry, Opens, RetryUpTo};
+use crate::model::policy::Answer;
+use crate::model::rules::{Breaker, BudgetAndBreaker, NeverRetry, Opens, RetryUpTo};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, KnobValues, NumberKnob, SwitchKnob};
 use judge::percent;
 use sim::Time;

@@ -1,12 +1,22 @@
 //! The lab, which runs two retry policies on the same requests and the same fault.
 
-use crate::comparison::{Pair, Period};
-use crate::knobs::{self, KNOBS, UNBOUNDED_QUEUE};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::system::{Slowdown, System, SystemRun};
+mod attempts;
+pub(crate) mod comparison;
+pub mod contention;
+pub mod experiments;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod recording;
+pub(crate) mod sampling;
+
+use crate::model::system::{Slowdown, System, SystemRun};
+use comparison::{Pair, Period};
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::{KNOBS, UNBOUNDED_QUEUE};
+use overview::{ANSWERS, OVERVIEW};
 use sim::{Time, ms, secs};
 
 /// This design's lab.

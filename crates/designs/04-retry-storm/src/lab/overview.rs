@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, BuiltInPolicy};
+use crate::lab::knobs::{self, BuiltInPolicy};
 use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 pub(crate) static ANSWERS: [WorksheetAnswer; 7] = [

@@ -1,8 +1,8 @@
 //! Records each attempt of a small run, for the essay's queue figures.
 
-use crate::attempts::{History, histories};
-use crate::system::{System, SystemRun};
-use crate::{knobs, lab};
+use crate::lab::attempts::{History, histories};
+use crate::lab::{self, knobs};
+use crate::model::system::{System, SystemRun};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::{Attempt, Queue, Recording};
 use sim::Time;

@@ -1,10 +1,10 @@
 //! Samples the callers, the queue and the workers, for the essay's system figures.
 
-use crate::attempts::{History, histories};
-use crate::knobs::{self, BuiltInPolicy};
 use crate::lab;
-use crate::rules::RetryUpTo;
-use crate::system::{RECENT, SLICE, System, SystemRun, ratio};
+use crate::lab::attempts::{History, histories};
+use crate::lab::knobs::{self, BuiltInPolicy};
+use crate::model::rules::RetryUpTo;
+use crate::model::system::{RECENT, SLICE, System, SystemRun, ratio};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
 use judge::percent;

@@ -1,7 +1,7 @@
 //! The built-in policies, used by the lab and as baselines for answers, and the settings for one service.
 
-use crate::policy::{Answer, Gate, Next, Observation, Policy};
-use crate::system::System;
+use crate::model::policy::{Answer, Gate, Next, Observation, Policy};
+use crate::model::system::System;
 use judge::Percent;
 use sim::{Time, ms, secs};
 

@@ -14,7 +14,7 @@ pub(crate) use clients::{MAX_ATTEMPTS, MAX_BACKOFF, RECENT, RecentCounts};
 pub use measure::{HEALTHY_SUCCESS_RATE, IMMEDIATE_BACKOFF, SLICE, Slice, Totals, WINDOW, ratio};
 pub use server::Server;
 
-use crate::policy::{Failure, Policy};
+use crate::model::policy::{Failure, Policy};
 use design_kit::Simulation;
 use sim::parts::Key;
 use sim::{Dist, Id, Sim, Time, ms, secs, us};

@@ -1,9 +1,9 @@
 //! Step `attack`: a request rate and a brief loss of capacity, chosen so that only one of two policies recovers.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, Period};
-use crate::rules::RetryUpTo;
-use crate::system::{Slowdown, System, SystemRun};
+use crate::lab::comparison::{Pair, Period};
+use crate::model::rules::RetryUpTo;
+use crate::model::system::{Slowdown, System, SystemRun};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::comparison::Side;

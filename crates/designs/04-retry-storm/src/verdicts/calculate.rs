@@ -2,9 +2,9 @@
 
 use crate::FOLDER;
 use crate::lab::system_with;
-use crate::rules::{NeverRetry, RetryUpTo};
-use crate::system::{Slowdown, System};
-use crate::trial::{Measured, pooled};
+use crate::model::rules::{NeverRetry, RetryUpTo};
+use crate::model::system::{Slowdown, System};
+use crate::verdicts::trial::{Measured, pooled};
 use design_kit::experiment::Experiment;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};

@@ -1,10 +1,10 @@
 //! Step `choose`: the queue size, timeout and retries for three services.
 
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::rules::Settings;
-use crate::settings::{SETTINGS, candidate};
-use crate::trial::{Candidate, Measured, SUCCESS_RATE, Setup};
+use crate::model::rules::Settings;
+use crate::verdicts::misconceptions;
+use crate::verdicts::settings::{SETTINGS, candidate};
+use crate::verdicts::trial::{Candidate, Measured, SUCCESS_RATE, Setup};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 use sim::secs;

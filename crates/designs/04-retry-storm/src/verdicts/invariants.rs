@@ -4,7 +4,7 @@
 mod process;
 mod story;
 
-use crate::policy::Answer;
+use crate::model::policy::Answer;
 use design_kit::format::grouped;
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use process::{Process, SHARDS, TIMEOUT, Tally, Trouble};

@@ -2,10 +2,10 @@
 //!
 //! A verdict names a misconception only if its signature, a predicate on the measurements, is true.
 
-use crate::probes::Probes;
-use crate::rules::UNBOUNDED;
-use crate::system::{Slice, System, ratio};
-use crate::trial::{
+use crate::model::rules::UNBOUNDED;
+use crate::model::system::{Slice, System, ratio};
+use crate::verdicts::probes::Probes;
+use crate::verdicts::trial::{
     Evidence, HEALTHY_REQUESTS_REJECTED, LATENCY_P99, PEAK_AMPLIFICATION, RECOVERY_TIME, REJECTED_AFTER_WARM_UP,
     RETRY_RATE, SUCCESS_RATE, counts, final_counts, format_time, late_responses, mostly_immediate, peak_amplification,
     retry_rate, success_rate, system,

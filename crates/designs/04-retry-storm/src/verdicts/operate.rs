@@ -1,10 +1,10 @@
 //! Step `operate`: the scenarios in which a learner's policy is tested, and its claim.
 
-use crate::invariants::{first_violation, load_above_capacity};
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::trial::{Candidate, Measured, SUCCESS_RATE, Setup};
+use crate::model::policy::Answer;
+use crate::verdicts::invariants::{first_violation, load_above_capacity};
+use crate::verdicts::misconceptions;
+use crate::verdicts::trial::{Candidate, Measured, SUCCESS_RATE, Setup};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

@@ -1,6 +1,6 @@
 //! Calls a policy with made-up inputs, to learn things that its runs may never reveal.
 
-use crate::policy::{Answer, Counts, Failure, Gate, Next, Observation};
+use crate::model::policy::{Answer, Counts, Failure, Gate, Next, Observation};
 use sim::{Time, secs};
 
 /// How a policy responds to made-up inputs. Misconceptions use this to tell similar failures apart.

@@ -1,7 +1,7 @@
 //! The settings of the choose step, and the alternatives that are tried when one of them may have caused a failure.
 
-use crate::rules::{Settings, UNBOUNDED};
-use crate::trial::{Candidate, Measured};
+use crate::model::rules::{Settings, UNBOUNDED};
+use crate::verdicts::trial::{Candidate, Measured};
 use design_kit::experiment::Chosen;
 use design_kit::trial::Setting;
 use judge::percent;

@@ -6,13 +6,13 @@ mod summary;
 mod warning;
 
 use crate::FOLDER;
-use crate::comparison::{Pair, Period};
-use crate::knobs::{self, BuiltInPolicy, KNOBS, POLICY, UNBOUNDED_QUEUE};
-use crate::policy::Answer;
-use crate::probes::Probes;
-use crate::rules::{NeverRetry, Settings};
-use crate::system::{Slice, System, SystemRun, Totals, ratio};
-use crate::variation::Variation;
+use crate::lab::comparison::{Pair, Period};
+use crate::lab::knobs::{self, BuiltInPolicy, KNOBS, POLICY, UNBOUNDED_QUEUE};
+use crate::model::policy::Answer;
+use crate::model::rules::{NeverRetry, Settings};
+use crate::model::system::{Slice, System, SystemRun, Totals, ratio};
+use crate::verdicts::probes::Probes;
+use crate::verdicts::variation::Variation;
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
@@ -175,7 +175,7 @@ pub(crate) fn lab_settings_for(settings: &Settings) -> LabSettings {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 48;
     const SERIES_PERIOD: &'static str = "the measurement period";

@@ -1,7 +1,7 @@
 //! Varies what the brief leaves open, so that a policy can't rely on when a fault starts or which shard is down.
 
-use crate::policy::Answer;
-use crate::system::{Slowdown, System, SystemRun, Totals};
+use crate::model::policy::Answer;
+use crate::model::system::{Slowdown, System, SystemRun, Totals};
 use sim::{Stream, secs};
 
 /// A random stream that the simulation doesn't use.

@@ -3,7 +3,7 @@
 use super::journal::{Entry, Movement, Stage, Step};
 use super::measure::{IMMEDIATE_BACKOFF, SLICE, Slice, Totals};
 use super::{Msg, System};
-use crate::policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
+use crate::model::policy::{Answer, Counts, Failure, Gate, Next, Observation, Policy};
 use design_kit::journal;
 use sim::parts::{Arrivals, InFlight, Key, Window, slice_at};
 use sim::{Cx, Id, Node, NodeView, Stream, Time, TimerId, secs};

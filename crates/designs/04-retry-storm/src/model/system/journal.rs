@@ -1,6 +1,6 @@
 //! What the system records, for the example of a failure and for the essay's figures.
 
-use crate::policy::{Next, Observation};
+use crate::model::policy::{Next, Observation};
 use sim::parts::Key;
 
 /// An entry in the journal.

@@ -2,7 +2,7 @@
 
 use super::journal::{Entry, Movement, Stage};
 use super::{Msg, Slowdown, System};
-use crate::policy::Failure;
+use crate::model::policy::Failure;
 use design_kit::journal;
 use sim::parts::{Capacity, Key, Pool, slice_at};
 use sim::{Arrival, Cx, Discipline, Health, Id, Node, NodeView, Time, secs};

@@ -1,8 +1,8 @@
 //! One process and its share of the dependency: a model that is cheap enough to run for days.
 
-use crate::policy::{Answer, Counts, Failure, Gate, Next, Observation};
-use crate::system::journal::Step;
-use crate::system::{MAX_ATTEMPTS, MAX_BACKOFF, RECENT, RecentCounts, Slowdown};
+use crate::model::policy::{Answer, Counts, Failure, Gate, Next, Observation};
+use crate::model::system::journal::Step;
+use crate::model::system::{MAX_ATTEMPTS, MAX_BACKOFF, RECENT, RecentCounts, Slowdown};
 use sim::{Stream, Time, ms, secs};
 
 pub(super) const SHARDS: usize = 10;

@@ -2,10 +2,10 @@
 
 use super::process::{Episode, HIDDEN_WITHIN, LATENCY, Process, SHARDS, Tally, Trouble};
 use super::{Harm, SOON};
-use crate::policy::Next;
-use crate::system::MAX_BACKOFF;
-use crate::system::journal::Step;
-use crate::trial::example::moments::decision;
+use crate::model::policy::Next;
+use crate::model::system::MAX_BACKOFF;
+use crate::model::system::journal::Step;
+use crate::verdicts::trial::example::moments::decision;
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Violation};

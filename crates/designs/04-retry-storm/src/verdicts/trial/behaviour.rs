@@ -5,7 +5,7 @@ use super::{
     Evidence, HEALTHY_REQUESTS_REJECTED, LATENCY_P99, PEAK_AMPLIFICATION, RECOVERY_TIME, REJECTED_AFTER_WARM_UP,
     RETRY_RATE, SUCCESS_RATE, counts, final_counts, late_responses, mostly_immediate, system,
 };
-use crate::system::{HEALTHY_SUCCESS_RATE, ratio};
+use crate::model::system::{HEALTHY_SUCCESS_RATE, ratio};
 use design_kit::trial::{Objective, first_true};
 use sim::Time;
 

@@ -5,12 +5,12 @@ mod chart;
 pub(crate) mod moments;
 mod requests;
 
-use crate::system::{SLICE, Slice, System, WINDOW, ratio};
-use crate::trial::{
+use crate::model::system::{SLICE, Slice, System, WINDOW, ratio};
+use crate::verdicts::trial::{
     HEALTHY_REQUESTS_REJECTED, LATENCY_P99, Measured, PEAK_AMPLIFICATION, RECOVERY_TIME, REJECTED_AFTER_WARM_UP,
     RETRY_RATE, WARM_UP, WORST_WINDOW,
 };
-use crate::variation::Variation;
+use crate::verdicts::variation::Variation;
 use cause::Cause;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::timeline::windows;

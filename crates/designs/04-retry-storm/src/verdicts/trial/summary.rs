@@ -1,7 +1,7 @@
 //! Explains a failure that matches no misconception: what the answer did, when it went wrong, and what to ask.
 
-use crate::system::{Slice, System, ratio};
-use crate::trial::{
+use crate::model::system::{Slice, System, ratio};
+use crate::verdicts::trial::{
     Evidence, PEAK_AMPLIFICATION, RECOVERY_TIME, RETRY_RATE, SUCCESS_RATE, counts, final_counts, format_time,
     late_responses, peak_amplification, success_rate, system,
 };

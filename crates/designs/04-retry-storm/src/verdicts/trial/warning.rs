@@ -1,7 +1,7 @@
 //! The warning for settings that pass, although they have a weakness that the task allows.
 
 use super::{Evidence, Setup};
-use crate::system::{MAX_ATTEMPTS, System, SystemRun};
+use crate::model::system::{MAX_ATTEMPTS, System, SystemRun};
 use sim::{Time, secs};
 
 /// Warns if the batch job's two layers multiply each other's retries. Its scenario has too few failures to show that,

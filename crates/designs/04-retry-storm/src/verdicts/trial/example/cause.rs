@@ -3,7 +3,7 @@
 use super::chart::points;
 use super::requests::{Decisions, Request, Requests};
 use super::{Run, Symptom};
-use crate::system::SLICE;
+use crate::model::system::SLICE;
 use figures::{About, TimeSeries};
 use sim::Time;
 

@@ -2,7 +2,7 @@
 
 use super::requests::Requests;
 use super::{Run, Symptom};
-use crate::system::{SLICE, Slice, WINDOW, ratio};
+use crate::model::system::{SLICE, Slice, WINDOW, ratio};
 use design_kit::example::duration;
 use figures::{About, TimeSeries, number};
 use sim::{Time, secs};

@@ -3,9 +3,9 @@
 use super::cause::Cause;
 use super::requests::{Decisions, Request, Requests};
 use super::{Run, Symptom};
-use crate::policy::{Counts, Next, Observation};
-use crate::system::journal::Step;
-use crate::system::{MAX_ATTEMPTS, ratio};
+use crate::model::policy::{Counts, Next, Observation};
+use crate::model::system::journal::Step;
+use crate::model::system::{MAX_ATTEMPTS, ratio};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::{counted, grouped, list};
 use figures::number;

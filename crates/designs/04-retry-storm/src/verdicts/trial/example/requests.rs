@@ -1,9 +1,9 @@
 //! Follows every request through the journal, and keeps the one that best shows the failure.
 
 use super::{Run, Symptom};
-use crate::policy::Next;
-use crate::system::SLICE;
-use crate::system::journal::{Entry, Step};
+use crate::model::policy::Next;
+use crate::model::system::SLICE;
+use crate::model::system::journal::{Entry, Step};
 use design_kit::timeline::sum_between;
 use sim::Time;
 use sim::parts::slice_at;
