@@ -1,9 +1,9 @@
 //! The numbers that the design's pages quote by key.
 
 use crate::lab::{LAB, system_with};
-use crate::policy::OnError;
-use crate::rules::NoCoalescing;
-use crate::system::SystemRun;
+use crate::model::policy::OnError;
+use crate::model::rules::NoCoalescing;
+use crate::model::system::SystemRun;
 use design_kit::lab::{Fact, worksheet_answers};
 use design_kit::merge_runs;
 use judge::pool;

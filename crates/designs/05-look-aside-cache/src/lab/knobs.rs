@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::policy::{Answer, OnError};
-use crate::rules::{Coalescing, NoCoalescing};
+use crate::model::policy::{Answer, OnError};
+use crate::model::rules::{Coalescing, NoCoalescing};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, KnobValues, NumberKnob, SwitchKnob};
 
 /// The policies that the lab can compare.

@@ -1,12 +1,18 @@
 //! The lab: two cache-miss policies handle the same requests while some cache nodes restart cold.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::system::{FAULT_START, System, SystemRun};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::system::{FAULT_START, System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
 use sim::{ms, secs};
 
 /// This design's lab.

@@ -1,10 +1,10 @@
 //! Samples the path from the cache to the database and back, second by second, for the essay's system figures.
 
-use crate::knobs::{self, BuiltInPolicy};
 use crate::lab;
-use crate::policy::OnMiss;
-use crate::system::journal::{Entry, Step};
-use crate::system::{Caches, SLICE, Slice, System, SystemRun, ratio};
+use crate::lab::knobs::{self, BuiltInPolicy};
+use crate::model::policy::OnMiss;
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{Caches, SLICE, Slice, System, SystemRun, ratio};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;

@@ -1,6 +1,6 @@
 //! The built-in policies.
 
-use crate::policy::{Observation, OnError, OnMiss, Policy};
+use crate::model::policy::{Observation, OnError, OnMiss, Policy};
 use sim::{Time, secs};
 
 /// Every miss sends its own query.

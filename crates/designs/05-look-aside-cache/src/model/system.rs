@@ -11,7 +11,7 @@ pub(crate) use caches::STALE_THRESHOLD;
 pub use database::Database;
 pub use measure::{SLICE, Slice, Totals, ratio};
 
-use crate::policy::Policy;
+use crate::model::policy::Policy;
 use design_kit::Simulation;
 use sim::parts::Key;
 use sim::{Dist, Sim, Time, ms, secs, us};

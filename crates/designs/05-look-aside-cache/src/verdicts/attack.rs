@@ -1,10 +1,10 @@
 //! Step `attack`: find harmless-looking settings that stop the cache from recovering after a cold restart.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
+use crate::lab::comparison::Pair;
 use crate::lab::system_with;
-use crate::rules::Coalescing;
-use crate::system::{System, SystemRun, Totals};
+use crate::model::rules::Coalescing;
+use crate::model::system::{System, SystemRun, Totals};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::comparison::Side;

@@ -1,7 +1,7 @@
 //! Step `calculate`: three formulas, checked against cases that can be worked out by hand.
 
 use crate::FOLDER;
-use crate::system::System;
+use crate::model::system::System;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use figures::number;
 use judge::Percent;

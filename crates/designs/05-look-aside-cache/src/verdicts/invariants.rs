@@ -4,7 +4,7 @@
 
 mod shop;
 
-use crate::policy::{Answer, OnMiss};
+use crate::model::policy::{Answer, OnMiss};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};

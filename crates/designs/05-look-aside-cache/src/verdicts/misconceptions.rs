@@ -1,9 +1,9 @@
 //! The misconceptions that a failed step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::diagnosis::per_run;
-use crate::policy::OnError;
-use crate::system::ratio;
-use crate::trial::{
+use crate::model::policy::OnError;
+use crate::model::system::ratio;
+use crate::verdicts::diagnosis::per_run;
+use crate::verdicts::trial::{
     DUPLICATE_QUERIES, Evidence, QUERIES, STALE_AFTER_OUTAGE, STALE_RESPONSES, SUCCESS_RATE, counts,
     counts_after_outage, database_load, duplicate_queries, is_about_availability, queries_per_100, success_rate,
 };

@@ -1,6 +1,6 @@
 //! Calls a policy with made-up inputs, to learn things that its runs may never reveal.
 
-use crate::policy::{Answer, Observation, OnError, OnMiss};
+use crate::model::policy::{Answer, Observation, OnError, OnMiss};
 use sim::{Time, ms, secs};
 
 /// The number of queries in flight beyond which a policy counts as having no limit.

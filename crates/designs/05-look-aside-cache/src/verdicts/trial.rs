@@ -4,13 +4,13 @@ mod behaviour;
 pub(crate) mod example;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::diagnosis;
-use crate::knobs::{BuiltInPolicy, POLICY};
-use crate::policy::Answer;
-use crate::probes::Probes;
-use crate::rules::Coalescing;
-use crate::system::{Slice, System, SystemRun, Totals, ratio};
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{BuiltInPolicy, POLICY};
+use crate::model::policy::Answer;
+use crate::model::rules::Coalescing;
+use crate::model::system::{Slice, System, SystemRun, Totals, ratio};
+use crate::verdicts::diagnosis;
+use crate::verdicts::probes::Probes;
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
@@ -110,7 +110,7 @@ pub(crate) fn recovery_time(e: &Evidence) -> Time {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     /// A limit that is slightly too high passes most runs, so a trial starts with many.
     const INITIAL_RUNS: u64 = 12;
     const MAX_RUNS: u64 = 48;

@@ -4,7 +4,7 @@ use super::database::DATABASE;
 use super::journal::{Entry, Step};
 use super::measure::{SLICE, Slice, Totals};
 use super::{Msg, System};
-use crate::policy::{Observation, OnError, OnMiss, Policy};
+use crate::model::policy::{Observation, OnError, OnMiss, Policy};
 use design_kit::journal;
 use sim::parts::{Arrivals, InFlight, Key, slice_at};
 use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, ms, secs};

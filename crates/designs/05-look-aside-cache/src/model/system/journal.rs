@@ -1,6 +1,6 @@
 //! What the web servers record, for the example of a failure and for the essay's figures. Cache hits are not recorded.
 
-use crate::policy::{Observation, OnError, OnMiss};
+use crate::model::policy::{Observation, OnError, OnMiss};
 use sim::Time;
 
 /// Something that happened to one key.

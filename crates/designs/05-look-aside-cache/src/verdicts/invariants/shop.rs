@@ -1,7 +1,7 @@
 //! The web servers and the database of a made-up case, which handle one miss at a time.
 
-use crate::policy::{Answer, Observation, OnError, OnMiss};
-use crate::trial::example::moments::call;
+use crate::model::policy::{Answer, Observation, OnError, OnMiss};
+use crate::verdicts::trial::example::moments::call;
 use design_kit::example::Event;
 use sim::{Time, ms, secs};
 use std::collections::VecDeque;

@@ -4,7 +4,7 @@ use super::{
     DUPLICATE_QUERIES, Evidence, QUERIES, RECOVERY_TIME, STALE_AFTER_OUTAGE, STALE_RESPONSES, SUCCESS_AFTER_OUTAGE,
     SUCCESS_RATE, counts, is_about_availability,
 };
-use crate::system::ratio;
+use crate::model::system::ratio;
 use design_kit::trial::{Objective, first_true};
 use sim::Time;
 

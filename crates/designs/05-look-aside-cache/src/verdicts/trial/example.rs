@@ -4,8 +4,8 @@ mod cause;
 pub(crate) mod misses;
 pub(crate) mod moments;
 
-use crate::system::{SLICE, Slice, System, ratio};
-use crate::trial::{
+use crate::model::system::{SLICE, Slice, System, ratio};
+use crate::verdicts::trial::{
     DUPLICATE_QUERIES, Measured, QUERIES, RECOVERY_TIME, RESUME_WITHIN, STALE_AFTER_OUTAGE, STALE_RESPONSES,
     SUCCESS_AFTER_OUTAGE,
 };

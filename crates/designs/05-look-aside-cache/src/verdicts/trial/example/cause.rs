@@ -2,7 +2,7 @@
 
 use super::misses::Log;
 use super::{Run, Symptom};
-use crate::system::Slice;
+use crate::model::system::Slice;
 use design_kit::example::{Event, duration};
 use design_kit::format::{counted, grouped};
 use figures::{About, TimeSeries, number};

@@ -1,9 +1,9 @@
 //! Follows every miss through the journal, and chooses the one that best shows the failure.
 
 use super::{Run, Symptom};
-use crate::policy::{OnError, OnMiss};
-use crate::system::journal::{Entry, Step};
-use crate::system::{SLICE, STALE_THRESHOLD};
+use crate::model::policy::{OnError, OnMiss};
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{SLICE, STALE_THRESHOLD};
 use design_kit::timeline::sum_between;
 use sim::Time;
 use sim::parts::slice_at;

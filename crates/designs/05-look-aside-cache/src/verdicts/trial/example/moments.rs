@@ -2,9 +2,9 @@
 
 use super::misses::{Log, Miss};
 use super::{Run, Symptom, cause};
-use crate::policy::{Observation, OnError, OnMiss};
-use crate::system::journal::{Entry, Step};
-use crate::system::{SLICE, System};
+use crate::model::policy::{Observation, OnError, OnMiss};
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{SLICE, System};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::grouped;
 use sim::{Time, secs};
