@@ -1,12 +1,12 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::knobs::KNOBS;
-use crate::parameters;
-use crate::system::System;
+use crate::lab::knobs::KNOBS;
+use crate::lab::parameters;
+use crate::model::system::System;
 
-pub use crate::recording::record;
-pub use crate::sampling::sample;
-pub use crate::system::journal::Entry;
+pub use crate::lab::recording::record;
+pub use crate::lab::sampling::sample;
+pub use crate::model::system::journal::Entry;
 
 /// The system for lab settings such as `outage=0`.
 pub fn lab_system(settings: &str) -> System {

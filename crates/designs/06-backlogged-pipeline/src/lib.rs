@@ -1,46 +1,28 @@
 //! Design 06: a queue of customer messages that builds up a backlog while its workers are down.
 //!
-//! | Module | Contents |
-//! |---|---|
-//! | [`system`] | The simulated shops, queue and workers |
-//! | [`policy`], [`rules`] | The interface for choosing the next message, and the built-in policies |
-//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `invariants`, `probes`, `misconceptions`, `diagnosis`, `trial::example` | How an answer is measured, and how a failure is explained |
-//! | [`lab`], `knobs`, `parameters`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `recording` | The numbers in the text, and the runs that its figures replay |
-//! | `internal` | Private items for the tests |
+//! Start with the [`Policy`] that chooses the next message. [`system`] simulates the shops, the queue and the workers.
+//!
+//! Those are in `model/`. `lab/` runs the model for the [`lab`] and the book's numbers, and `verdicts/` judges the
+//! answers to each step, such as [`operate`]. Each folder imports only from those before it.
 
-pub mod attack;
-pub mod calculate;
-mod comparison;
-mod diagnosis;
-pub mod facts;
 #[doc(hidden)]
 pub mod internal;
-mod invariants;
-mod knobs;
 pub mod lab;
-mod misconceptions;
-pub mod operate;
-mod overview;
-mod parameters;
-pub mod policy;
-pub mod predict;
-mod probes;
-mod recording;
-pub mod rules;
-mod sampling;
-pub mod system;
-pub mod trial;
+mod model;
+mod verdicts;
 
 use design_kit::Design;
 
+pub use lab::facts;
+pub use model::{policy, rules, system};
+pub use verdicts::{attack, calculate, operate, predict, trial};
+
 // Everything that learners import.
-pub use attack::Attack;
 pub use design_kit::units::mins;
 pub use judge::{Percent, at_least, at_most, percent};
-pub use policy::{Answer, Next, Observation, Policy, Waiting};
+pub use model::policy::{Answer, Next, Observation, Policy, Waiting};
 pub use sim::{Time, ms, secs};
+pub use verdicts::attack::Attack;
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "06-backlogged-pipeline";

@@ -1,6 +1,6 @@
 //! Presents two policies on the same messages, for the lab and for replays.
 
-use crate::system::{SLICE, Slice, System, SystemRun, Totals, ratio};
+use crate::model::system::{SLICE, Slice, System, SystemRun, Totals, ratio};
 use design_kit::comparison::{Side, join_summaries, progress_until, results_table};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::policy::Answer;
-use crate::rules::InOrder;
+use crate::model::policy::Answer;
+use crate::model::rules::InOrder;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, KnobValues, NumberKnob, SwitchKnob};
 use sim::secs;
 

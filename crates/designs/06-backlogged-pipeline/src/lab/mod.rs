@@ -1,13 +1,21 @@
 //! The lab: two policies for choosing the next message handle the same messages after a worker outage.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::parameters::system;
-use crate::system::{System, SystemRun};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod parameters;
+pub(crate) mod recording;
+pub(crate) mod sampling;
+
+use crate::model::system::{System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
+use parameters::system;
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {

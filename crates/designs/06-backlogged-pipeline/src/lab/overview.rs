@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::{knobs, parameters};
+use crate::lab::{knobs, parameters};
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const STEADY_STATE: &[(&str, &str)] = &[("outage", "0"), ("run_lasts", "100")];

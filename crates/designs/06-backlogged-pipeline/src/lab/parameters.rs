@@ -1,7 +1,7 @@
 //! Turns the lab's knobs into a system.
 
-use crate::knobs;
-use crate::system::{FAULT_START, INVOICE_SLO, System};
+use crate::lab::knobs;
+use crate::model::system::{FAULT_START, INVOICE_SLO, System};
 use design_kit::lab::KnobValues;
 use design_kit::units::mins;
 use sim::ms;

@@ -1,8 +1,8 @@
 //! Records a sample of the messages, minute by minute, for the essay's grid figures.
 
-use crate::system::journal::{Entry, Step};
-use crate::system::{DRAINED_LENGTH, INVOICE_SLO, Message, SLICE, System, SystemRun};
-use crate::{knobs, parameters};
+use crate::lab::{knobs, parameters};
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{DRAINED_LENGTH, INVOICE_SLO, Message, SLICE, System, SystemRun};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};

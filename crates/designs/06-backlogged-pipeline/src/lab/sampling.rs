@@ -1,8 +1,8 @@
 //! Samples the backlog and the workers' headroom, minute by minute, for the essay's system figure.
 
-use crate::knobs::{self, BuiltInPolicy};
-use crate::parameters;
-use crate::system::{DRAINED_LENGTH, SLICE, Slice, System, SystemRun};
+use crate::lab::knobs::{self, BuiltInPolicy};
+use crate::lab::parameters;
+use crate::model::system::{DRAINED_LENGTH, SLICE, Slice, System, SystemRun};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
 use sim::Time;

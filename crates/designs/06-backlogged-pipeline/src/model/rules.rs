@@ -1,6 +1,6 @@
 //! The built-in policies.
 
-use crate::policy::{Next, Observation, Policy};
+use crate::model::policy::{Next, Observation, Policy};
 use sim::Time;
 
 /// Always takes messages from the same end of the queue.

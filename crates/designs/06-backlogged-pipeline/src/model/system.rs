@@ -11,7 +11,7 @@ pub use pipeline::Pipeline;
 pub(crate) use pipeline::has_expired;
 pub use shops::Shops;
 
-use crate::policy::Policy;
+use crate::model::policy::Policy;
 use design_kit::Simulation;
 use design_kit::units::mins;
 use sim::parts::Key;

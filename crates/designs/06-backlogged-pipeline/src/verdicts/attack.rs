@@ -1,12 +1,12 @@
 //! Step `attack`: find a case in which FIFO delivers more notifications on time than LIFO.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::diagnosis::format_time;
+use crate::lab::comparison::Pair;
 use crate::lab::system_with;
-use crate::rules::InOrder;
-use crate::system::{System, SystemRun, ratio};
-use crate::trial::pooled;
+use crate::model::rules::InOrder;
+use crate::model::system::{System, SystemRun, ratio};
+use crate::verdicts::diagnosis::format_time;
+use crate::verdicts::trial::pooled;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::comparison::Side;

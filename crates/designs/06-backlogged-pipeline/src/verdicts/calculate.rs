@@ -1,7 +1,8 @@
 //! Step `calculate`: three formulas, checked against cases that can be worked out by hand.
 
-use crate::system::System;
-use crate::{FOLDER, mins};
+use crate::FOLDER;
+use crate::mins;
+use crate::model::system::System;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use figures::number;
 use sim::{Time, secs};

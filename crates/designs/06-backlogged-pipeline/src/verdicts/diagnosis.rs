@@ -1,7 +1,7 @@
 //! Describes a failing policy's runs, for a verdict that names no misconception.
 
-use crate::probes::Probes;
-use crate::system::{INVOICE_SLO, Slice, System, Totals, ratio};
+use crate::model::system::{INVOICE_SLO, Slice, System, Totals, ratio};
+use crate::verdicts::probes::Probes;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::fraction;
 use design_kit::units::mins;

@@ -2,11 +2,11 @@
 
 pub(crate) mod outages;
 
-use crate::policy::{Answer, Next, Observation, Waiting};
-use crate::probes::LONG_QUEUE;
-use crate::system::INVOICE_TTL;
-use crate::trial::INVOICES_LOST;
-use crate::trial::example::story::{QUEUE, SHOPS, decision};
+use crate::model::policy::{Answer, Next, Observation, Waiting};
+use crate::model::system::INVOICE_TTL;
+use crate::verdicts::probes::LONG_QUEUE;
+use crate::verdicts::trial::INVOICES_LOST;
+use crate::verdicts::trial::example::story::{QUEUE, SHOPS, decision};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::grouped;
 use design_kit::invariants::{Counterexample, Violation};

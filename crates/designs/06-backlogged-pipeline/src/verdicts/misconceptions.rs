@@ -1,8 +1,8 @@
 //! The misconceptions that a failed step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::diagnosis::describe_losses;
-use crate::system::Slice;
-use crate::trial::{
+use crate::model::system::Slice;
+use crate::verdicts::diagnosis::describe_losses;
+use crate::verdicts::trial::{
     DISCARDED_EARLY, Evidence, INVOICES_LOST, INVOICES_WITHIN_SLO, MEDIAN_LATENCY, NOTIFICATIONS_ON_TIME, WASTED_WORK,
     discarded_early, wasted_work,
 };

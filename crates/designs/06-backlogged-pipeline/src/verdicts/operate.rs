@@ -1,10 +1,10 @@
 //! Step `operate`: the scenarios that test a learner's policy.
 
-use crate::invariants::{first_violation, outages};
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::trial::{LONGEST_INVOICE_WAIT, Measured};
+use crate::model::policy::Answer;
+use crate::verdicts::invariants::{first_violation, outages};
+use crate::verdicts::misconceptions;
+use crate::verdicts::trial::{LONGEST_INVOICE_WAIT, Measured};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

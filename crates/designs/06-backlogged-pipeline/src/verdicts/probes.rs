@@ -1,7 +1,7 @@
 //! Calls a policy with made-up inputs, to learn things that its runs may never reveal.
 
-use crate::policy::{Answer, Next, Observation, Waiting};
-use crate::system::INVOICE_TTL;
+use crate::model::policy::{Answer, Next, Observation, Waiting};
+use crate::model::system::INVOICE_TTL;
 use design_kit::units::mins;
 use sim::ms;
 

@@ -4,13 +4,13 @@ mod behaviour;
 pub(crate) mod example;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::diagnosis::{self, format_time};
-use crate::knobs::{BuiltInPolicy, POLICY};
-use crate::policy::Answer;
-use crate::probes::Probes;
-use crate::rules::InOrder;
-use crate::system::{Slice, System, SystemRun, Totals, ratio};
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{BuiltInPolicy, POLICY};
+use crate::model::policy::Answer;
+use crate::model::rules::InOrder;
+use crate::model::system::{Slice, System, SystemRun, Totals, ratio};
+use crate::verdicts::diagnosis::{self, format_time};
+use crate::verdicts::probes::Probes;
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
@@ -93,7 +93,7 @@ pub fn pooled(system: &System, runs: u64, policy: &dyn Fn() -> Answer) -> Totals
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 2;
     const MAX_RUNS: u64 = 8;
 

@@ -1,7 +1,7 @@
 //! What the system records, for the example of a failure.
 
 use super::Message;
-use crate::policy::{Next, Observation};
+use crate::model::policy::{Next, Observation};
 
 /// Something that happened to one message.
 #[derive(Clone, Copy, Debug)]

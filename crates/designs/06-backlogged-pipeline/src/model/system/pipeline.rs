@@ -3,7 +3,7 @@
 use super::journal::{Entry, Step};
 use super::measure::{EARLY_DISCARD, SLICE, Totals};
 use super::{Message, Msg, System};
-use crate::policy::{Next, Observation, Policy, Waiting};
+use crate::model::policy::{Next, Observation, Policy, Waiting};
 use design_kit::journal;
 use sim::parts::slice_at;
 use sim::{Cx, Health, Id, Node, NodeView, Time};

@@ -1,9 +1,9 @@
 //! Checks that a policy handles later backlogs too, because a simulated run has only one.
 
-use crate::policy::{Answer, Next, Observation, Waiting};
-use crate::system::{FAULT_START, INVOICE_TTL, System, has_expired};
-use crate::trial::WASTED_WORK;
-use crate::trial::example::story::{QUEUE, WORKERS, decision};
+use crate::model::policy::{Answer, Next, Observation, Waiting};
+use crate::model::system::{FAULT_START, INVOICE_TTL, System, has_expired};
+use crate::verdicts::trial::WASTED_WORK;
+use crate::verdicts::trial::example::story::{QUEUE, WORKERS, decision};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Violation};

@@ -1,7 +1,7 @@
 //! What a failing policy did, for the opening of its verdict.
 
 use super::{DISCARDED_EARLY, Evidence, INVOICES_LOST, INVOICES_WITHIN_SLO, NOTIFICATIONS_ON_TIME};
-use crate::system::{SLICE, ratio};
+use crate::model::system::{SLICE, ratio};
 use design_kit::trial::{Objective, first_true};
 use sim::Time;
 

@@ -2,9 +2,9 @@
 
 pub(crate) mod story;
 
-use crate::system::journal::{Entry, Step};
-use crate::system::{EARLY_DISCARD, INVOICE_SLO, Message, SLICE, SPIKE_DURATION, Slice, System};
-use crate::trial::{
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{EARLY_DISCARD, INVOICE_SLO, Message, SLICE, SPIKE_DURATION, Slice, System};
+use crate::verdicts::trial::{
     DISCARDED_EARLY, INVOICES_LOST, INVOICES_WITHIN_SLO, MEDIAN_LATENCY, Measured, NOTIFICATIONS_ON_TIME, WASTED_WORK,
 };
 use design_kit::example::{Draft, FailedRun};

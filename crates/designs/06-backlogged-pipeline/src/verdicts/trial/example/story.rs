@@ -1,9 +1,9 @@
 //! Tells what happened to one message, and what the workers did while it waited.
 
 use super::{Harm, Run};
-use crate::policy::{Next, Observation, Waiting};
-use crate::system::journal::{Entry, Step};
-use crate::system::{Message, SPIKE_DURATION, System};
+use crate::model::policy::{Next, Observation, Waiting};
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{Message, SPIKE_DURATION, System};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::grouped;
 use sim::Time;
