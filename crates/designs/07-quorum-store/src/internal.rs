@@ -1,20 +1,22 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::parameters::Parameters;
-use crate::policy::Version;
-use crate::system::{Merged, Setup, StoreFault};
-use crate::timeline::{Attack, History};
-use crate::trial::merging::Probes;
-use crate::{attack, facts, rules, workload};
+use crate::lab::facts;
+use crate::lab::parameters::Parameters;
+use crate::model::policy::Version;
+use crate::model::system::{Merged, Setup, StoreFault};
+use crate::model::timeline::{Attack, History};
+use crate::model::{rules, workload};
+use crate::verdicts::attack;
+use crate::verdicts::trial::merging::Probes;
 use design_kit::lab::Fact;
 use design_kit::replay::Replay;
 use sim::Time;
 
-pub use crate::invariants::first_violation;
-pub use crate::system::baskets::{IDS_PER_COORDINATOR, change, nth_item};
-pub use crate::system::journal::{Entry, Merge, Write};
-pub use crate::trial::example::items::is_cause;
-pub use crate::trial::variation::Variation;
+pub use crate::model::system::baskets::{IDS_PER_COORDINATOR, change, nth_item};
+pub use crate::model::system::journal::{Entry, Merge, Write};
+pub use crate::verdicts::invariants::first_violation;
+pub use crate::verdicts::trial::example::items::is_cause;
+pub use crate::verdicts::trial::variation::Variation;
 
 /// The duration of a partition or a zone outage.
 pub const FAULT_DURATION: Time = workload::FAULT_DURATION;

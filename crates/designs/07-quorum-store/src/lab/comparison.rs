@@ -1,7 +1,7 @@
 //! Presents two configurations on the same writes and reads, for the lab and for replays.
 
-use crate::rules;
-use crate::system::{Paired, Pairs, Settings, Setup, StoreRun, Work, ZONES};
+use crate::model::rules;
+use crate::model::system::{Paired, Pairs, Settings, Setup, StoreRun, Work, ZONES};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;
 use design_kit::replay::Layout;

@@ -1,6 +1,6 @@
 //! Draws and describes the history of one write and two reads, for the debrief and for an attack's replay.
 
-use crate::timeline::{DEFAULT_DELAY, History};
+use crate::model::timeline::{DEFAULT_DELAY, History};
 use figures::{About, SpaceTime, Span};
 use sim::Time;
 

@@ -1,8 +1,8 @@
 //! Simulations of published results, which the ledger recomputes.
 
-use crate::random_quorums::random_quorum_miss_rate;
-use crate::rules;
-use crate::system::{Delays, Paired, Pairs, Settings, Setup, StoreRun, When, Work};
+use crate::model::random_quorums::random_quorum_miss_rate;
+use crate::model::rules;
+use crate::model::system::{Delays, Paired, Pairs, Settings, Setup, StoreRun, When, Work};
 use design_kit::lab::SEED;
 use models::{Input, Model, Output, exactly, input, output};
 use sim::{Time, ms, ns};

@@ -1,10 +1,11 @@
 //! The numbers that the design's pages quote by key.
 
+use crate::DESIGN;
 use crate::lab::LAB;
-use crate::rules::{Merge, Rule};
-use crate::system::{Delays, Merged, Setup, StoreRun};
-use crate::workload::{FAULT_DURATION, baskets, first_zone_partitioned};
-use crate::{DESIGN, tail};
+use crate::model::rules::{Merge, Rule};
+use crate::model::system::{Delays, Merged, Setup, StoreRun};
+use crate::model::tail;
+use crate::model::workload::{FAULT_DURATION, baskets, first_zone_partitioned};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use design_kit::merge_runs;
 use sim::Time;

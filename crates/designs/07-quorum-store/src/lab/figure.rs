@@ -1,8 +1,8 @@
 //! The debrief's static figures. They use the same seed as the facts.
 
-use crate::diagram::diagram;
 use crate::lab::LAB;
-use crate::timeline::{self, Attack, LOST, ReadRepair, after};
+use crate::lab::diagram::diagram;
+use crate::model::timeline::{self, Attack, LOST, ReadRepair, after};
 use design_kit::lab::facts_of;
 use figures::{About, Drawing, Scatter};
 use sim::{Time, ms};

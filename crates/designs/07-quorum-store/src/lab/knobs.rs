@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::rules::Merge;
-use crate::system::{Delays, Repair};
+use crate::model::rules::Merge;
+use crate::model::system::{Delays, Repair};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob};
 
 /// A published set of message delay distributions.

@@ -1,14 +1,24 @@
 //! The lab, which runs two configurations on the same writes and reads.
 
-use crate::comparison::Pair;
-use crate::comparison::merging::BasketPair;
-use crate::knobs::{self, KNOBS, Workload};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::parameters::Parameters;
-use crate::rules::Rule;
-use crate::system::{Baskets, Settings, Setup, StoreRun, Work};
+pub(crate) mod comparison;
+pub(crate) mod diagram;
+pub mod experiments;
+pub mod facts;
+pub mod figure;
+pub(crate) mod format;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod parameters;
+
+use crate::model::rules::Rule;
+use crate::model::system::{Baskets, Settings, Setup, StoreRun, Work};
+use comparison::Pair;
+use comparison::merging::BasketPair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::{KNOBS, Workload};
+use overview::{ANSWERS, OVERVIEW};
+use parameters::Parameters;
 use sim::Time;
 
 /// This design's lab.

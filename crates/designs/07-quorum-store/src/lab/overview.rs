@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, Workload};
+use crate::lab::knobs::{self, Workload};
 use design_kit::lab::{AnswerSource, LabScenario, NumberKnob, Overview, RunResults, WorksheetAnswer};
 
 pub(crate) static OVERVIEW: Overview = Overview {

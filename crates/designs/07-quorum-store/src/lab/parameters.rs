@@ -1,7 +1,7 @@
 //! Turns lab settings into a simulation setup. Scenarios use it too, so that the lab can reproduce them.
 
-use crate::knobs::{self, DelayProfile, KNOBS};
-use crate::system::{Delays, Pairs, Settings, Setup, StoreFault, StoreFaultKind, When, Work, scaled};
+use crate::lab::knobs::{self, DelayProfile, KNOBS};
+use crate::model::system::{Delays, Pairs, Settings, Setup, StoreFault, StoreFaultKind, When, Work, scaled};
 use design_kit::lab::KnobValues;
 use sim::{Time, ms, secs};
 

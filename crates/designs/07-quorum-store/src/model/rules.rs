@@ -1,6 +1,6 @@
 //! The built-in policies.
 
-use crate::policy::{Keep, Observation, Policy, Version};
+use crate::model::policy::{Keep, Observation, Policy, Version};
 use sim::Time;
 
 /// How two versions are merged.

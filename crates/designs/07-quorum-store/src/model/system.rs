@@ -14,7 +14,7 @@ mod replica;
 mod run;
 mod writer;
 
-use crate::policy::{Policy, Version};
+use crate::model::policy::{Policy, Version};
 use reader::Reader;
 use replica::Replica;
 use sim::{Dist, Id, Time, ms, secs};

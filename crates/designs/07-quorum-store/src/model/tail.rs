@@ -4,7 +4,7 @@
 //! module samples only the other messages, and takes the probability that a write arrives later from the fitted
 //! distribution's tail. The error is below 0.5% with [`DRAWS`] samples, where counting would need millions of pairs.
 
-use crate::system::Delays;
+use crate::model::system::Delays;
 use sim::{Stream, Time, ns};
 
 /// The number of samples of the other messages' delays.

@@ -3,7 +3,7 @@
 //! There is no randomness, so no simulator is needed. Three replicas start with the old value, and R = W = 2. As in the
 //! simulated store, background read repair starts once all three replicas have replied.
 
-use crate::system::TIMEOUT;
+use crate::model::system::TIMEOUT;
 use judge::register::{Did, Op, linearizable};
 use sim::{Time, ms, ns};
 

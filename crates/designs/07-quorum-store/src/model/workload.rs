@@ -1,6 +1,6 @@
 //! The basket workload and its faults, which both the operate step and the text's numbers use.
 
-use crate::system::{Baskets, Repair, Settings, Setup, StoreFault, StoreFaultKind, Work};
+use crate::model::system::{Baskets, Repair, Settings, Setup, StoreFault, StoreFaultKind, Work};
 use sim::{Time, secs};
 
 /// The basket workload, with N = 3, R = 2 and W = 1. After 50 ms, a read continues with one reply.

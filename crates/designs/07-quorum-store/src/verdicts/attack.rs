@@ -1,9 +1,9 @@
 //! Step `attack`: message delays and losses that make one write and two successive reads non-linearizable.
 
 use crate::FOLDER;
-use crate::diagram::{describe_reads, diagram};
-use crate::system::TIMEOUT;
-use crate::timeline::{self, DEFAULT_DELAY, FIRST_READ, History, LOST, REPLICAS, ReadRepair};
+use crate::lab::diagram::{describe_reads, diagram};
+use crate::model::system::TIMEOUT;
+use crate::model::timeline::{self, DEFAULT_DELAY, FIRST_READ, History, LOST, REPLICAS, ReadRepair};
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::replay::{EVENTS, Replay};
@@ -14,7 +14,7 @@ use judge::verdict::Verdict;
 use judge::{at_least, at_most};
 use sim::{Time, ms, secs};
 
-pub use crate::timeline::Attack;
+pub use crate::model::timeline::Attack;
 
 /// The number of messages that an attack may drop.
 const MAX_LOST_MESSAGES: usize = 3;

@@ -1,9 +1,9 @@
 //! Step `calculate`: four formulas, checked against small cases, edge cases and the simulator.
 
 use crate::FOLDER;
-use crate::random_quorums::random_quorum_miss_rate;
-use crate::system::{Delays, Paired, Pairs, Settings, Setup, Work};
-use crate::trial::quorums::pooled;
+use crate::model::random_quorums::random_quorum_miss_rate;
+use crate::model::system::{Delays, Paired, Pairs, Settings, Setup, Work};
+use crate::verdicts::trial::quorums::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 use models::quorum;

@@ -1,10 +1,10 @@
 //! Step `choose`: N, R, W and the repair method for three services.
 
-use crate::misconceptions;
-use crate::parameters::Parameters;
-use crate::settings::SETTINGS;
-use crate::system::{Pairs, Settings, Setup, StoreFault, StoreFaultKind, When, Work};
-use crate::trial::quorums::{Condition, Measured, STALE_READS, Service, ServiceSystem};
+use crate::lab::parameters::Parameters;
+use crate::model::system::{Pairs, Settings, Setup, StoreFault, StoreFaultKind, When, Work};
+use crate::verdicts::misconceptions;
+use crate::verdicts::settings::SETTINGS;
+use crate::verdicts::trial::quorums::{Condition, Measured, STALE_READS, Service, ServiceSystem};
 use design_kit::experiment::{Chosen, ScenarioSpec};
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 use sim::{ms, secs};

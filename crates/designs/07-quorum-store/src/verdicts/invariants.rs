@@ -2,8 +2,8 @@
 
 mod outages;
 
-use crate::policy::{Answer, Keep, Version};
-use crate::trial::merging::Probes;
+use crate::model::policy::{Answer, Keep, Version};
+use crate::verdicts::trial::merging::Probes;
 use design_kit::example::{Call, Draft, Event, Story, duration};
 use design_kit::invariants::{Counterexample, Violation};
 use sim::{Time, ms, secs};

@@ -2,11 +2,12 @@
 //!
 //! The affected zone, the fault's start time and the clocks' readings vary from seed to seed.
 
-use crate::policy::Answer;
-use crate::system::{Baskets, Setup, Work};
-use crate::trial::merging::{Measured, OUT_OF_DATE};
-use crate::workload::{FAULT_DURATION, baskets, first_zone_down, first_zone_partitioned};
-use crate::{FOLDER, invariants, misconceptions};
+use crate::FOLDER;
+use crate::model::policy::Answer;
+use crate::model::system::{Baskets, Setup, Work};
+use crate::model::workload::{FAULT_DURATION, baskets, first_zone_down, first_zone_partitioned};
+use crate::verdicts::trial::merging::{Measured, OUT_OF_DATE};
+use crate::verdicts::{invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

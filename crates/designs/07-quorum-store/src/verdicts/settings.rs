@@ -1,7 +1,7 @@
 //! The settings of the choose step, and the alternatives that are tried when one of them may have caused a failure.
 
-use crate::system::{Repair, Settings};
-use crate::trial::quorums::Measured;
+use crate::model::system::{Repair, Settings};
+use crate::verdicts::trial::quorums::Measured;
 use design_kit::experiment::Chosen;
 use design_kit::trial::Setting;
 

@@ -1,7 +1,7 @@
 //! Presents two runs of the same basket updates, for replays and for the lab.
 
-use crate::format::fraction;
-use crate::system::{Merged, StoreRun};
+use crate::lab::format::fraction;
+use crate::model::system::{Merged, StoreRun};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;
 use design_kit::replay::{Layout, Replay};

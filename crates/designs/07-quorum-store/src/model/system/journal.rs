@@ -1,6 +1,6 @@
 //! What the store records about each basket, for the example of a failure.
 
-use crate::policy::{Keep, Observation, Version};
+use crate::model::policy::{Keep, Observation, Version};
 use sim::{Id, Time};
 
 /// Something that happened to one basket.

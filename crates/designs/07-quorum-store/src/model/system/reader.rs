@@ -3,7 +3,7 @@
 use super::baskets::Baskets;
 use super::journal::{self, Comparison, Merge, Step};
 use super::{Msg, Repair, Setup, Version, Work, ZONES};
-use crate::policy::{Observation, Policy};
+use crate::model::policy::{Observation, Policy};
 use sim::{Cx, Id, Node, Time};
 
 /// The timer that starts the next visit.

@@ -1,7 +1,7 @@
 //! Checks that a policy repairs what an outage left out of date, and then stops repairing.
 
 use super::{COORDINATOR, EPOCH, MONTHS, REPLICAS, span, version};
-use crate::policy::{Answer, Observation};
+use crate::model::policy::{Answer, Observation};
 use design_kit::example::{Call, Draft, Event, Story};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Fault, Violation, search};

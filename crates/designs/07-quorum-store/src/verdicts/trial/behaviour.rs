@@ -1,7 +1,7 @@
 //! What a failing policy did, for the opening of its verdict.
 
 use super::merging::{Evidence, ITEMS_LOST, ITEMS_RESURRECTED, OUT_OF_DATE, REPAIRS, has_fault};
-use crate::system::Merged;
+use crate::model::system::Merged;
 use design_kit::trial::{Objective, first_true};
 
 pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> {

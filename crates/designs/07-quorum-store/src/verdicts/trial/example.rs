@@ -4,11 +4,11 @@ mod basket;
 pub(crate) mod items;
 mod repairs;
 
-use crate::system::journal::Entry;
-use crate::system::{Setup, StoreFaultKind};
-use crate::trial::behaviour::fails_without_fault;
-use crate::trial::merging::{ITEMS_LOST, ITEMS_RESURRECTED, Measured, OUT_OF_DATE};
-use crate::trial::variation::Variation;
+use crate::model::system::journal::Entry;
+use crate::model::system::{Setup, StoreFaultKind};
+use crate::verdicts::trial::behaviour::fails_without_fault;
+use crate::verdicts::trial::merging::{ITEMS_LOST, ITEMS_RESURRECTED, Measured, OUT_OF_DATE};
+use crate::verdicts::trial::variation::Variation;
 use basket::{Basket, COORDINATORS, REPLICAS};
 use design_kit::example::{Draft, Event, FailedRun, Story, duration};
 use sim::Time;

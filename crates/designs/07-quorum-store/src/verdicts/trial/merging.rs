@@ -2,12 +2,12 @@
 
 use super::variation;
 use crate::FOLDER;
-use crate::comparison::merging::replay;
-use crate::format::{fraction, percentage};
-use crate::policy::Answer;
-use crate::rules::{Merge, Rule};
-use crate::system::{Merged, PolicyOf, Setup, StoreRun};
-use crate::workload::baskets;
+use crate::lab::comparison::merging::replay;
+use crate::lab::format::{fraction, percentage};
+use crate::model::policy::Answer;
+use crate::model::rules::{Merge, Rule};
+use crate::model::system::{Merged, PolicyOf, Setup, StoreRun};
+use crate::model::workload::baskets;
 use design_kit::Axis;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -50,7 +50,7 @@ impl sim::parts::Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../../reached.toml");
+    const REACHED: &'static str = include_str!("../../../reached.toml");
     const INITIAL_RUNS: u64 = 8;
     const MAX_RUNS: u64 = 256;
     type System = Setup;

@@ -1,6 +1,6 @@
 //! Calls a merge and repair policy with made-up inputs. The results describe what it would do, not what it did.
 
-use crate::policy::{Answer, Keep, Observation, Version};
+use crate::model::policy::{Answer, Keep, Observation, Version};
 use sim::{Time, ms, secs};
 
 /// How a policy responds to made-up inputs. Misconceptions use this to tell similar failures apart.

@@ -1,10 +1,11 @@
 //! Runs and measures a service's configuration in the choose step.
 
-use crate::comparison::Pair;
-use crate::format::{fraction, latency, percentage};
-use crate::knobs::REPAIR;
-use crate::system::{Paired, Settings, Setup, StoreFaultKind, StoreRun, zone};
-use crate::{FOLDER, rules};
+use crate::FOLDER;
+use crate::lab::comparison::Pair;
+use crate::lab::format::{fraction, latency, percentage};
+use crate::lab::knobs::REPAIR;
+use crate::model::rules;
+use crate::model::system::{Paired, Settings, Setup, StoreFaultKind, StoreRun, zone};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Chosen, Experiment, ScenarioSpec, pool_runs};
 use design_kit::replay::Replay;
@@ -146,7 +147,7 @@ pub(crate) fn lab_arguments(s: &Settings) -> String {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../../reached.toml");
+    const REACHED: &'static str = include_str!("../../../reached.toml");
     const INITIAL_RUNS: u64 = 4;
     const MAX_RUNS: u64 = 64;
     type System = ServiceSystem;

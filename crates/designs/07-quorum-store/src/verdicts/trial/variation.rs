@@ -1,6 +1,6 @@
 //! Varies what the operate step's task leaves open, so that a policy can't rely on one zone or on fixed timestamps.
 
-use crate::system::{Merged, PolicyOf, Setup, StoreFaultKind, StoreRun, Work, ZONES};
+use crate::model::system::{Merged, PolicyOf, Setup, StoreFaultKind, StoreRun, Work, ZONES};
 use sim::{Stream, Time, ms};
 
 /// A random stream that no node uses.

@@ -1,7 +1,7 @@
 //! One basket's journal, and the rows that describe it.
 
-use crate::policy::Version;
-use crate::system::journal::{Arrival, Comparison, Ending, Entry, Merge, Step, Write};
+use crate::model::policy::Version;
+use crate::model::system::journal::{Arrival, Comparison, Ending, Entry, Merge, Step, Write};
 use design_kit::example::{Call, Event, Story};
 use design_kit::format::list;
 use figures::number;

@@ -2,9 +2,9 @@
 
 use super::basket::{Basket, REPLICAS, new_story, repair_row, replicas, untouched};
 use super::{Case, is_during_fault};
-use crate::policy::Version;
-use crate::system::Setup;
-use crate::system::journal::{Comparison, Merge, Write};
+use crate::model::policy::Version;
+use crate::model::system::Setup;
+use crate::model::system::journal::{Comparison, Merge, Write};
 use design_kit::example::Event;
 use sim::Time;
 

@@ -2,9 +2,9 @@
 
 use super::Case;
 use super::basket::{Basket, COORDINATORS, REPLICAS, new_story, repair_row, replicas, untouched};
-use crate::policy::Version;
-use crate::system::Setup;
-use crate::system::journal::Comparison;
+use crate::model::policy::Version;
+use crate::model::system::Setup;
+use crate::model::system::journal::Comparison;
 use design_kit::example::Event;
 use sim::{Id, Time};
 
