@@ -1,13 +1,13 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::facts;
-use crate::parameters::Parameters;
-use crate::system::Setup;
+use crate::lab::facts;
+use crate::lab::parameters::Parameters;
+use crate::model::system::Setup;
 
-pub use crate::sampling::sample;
-pub use crate::schedule::Schedule;
-pub use crate::system::journal::Entry;
-pub use crate::trial::example::last_overlap;
+pub use crate::lab::sampling::sample;
+pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::schedule::Schedule;
+pub use crate::verdicts::trial::example::last_overlap;
 
 /// The setup that the lab starts with.
 pub fn default_setup(seed: u64) -> Setup {

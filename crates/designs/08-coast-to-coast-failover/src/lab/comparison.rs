@@ -2,9 +2,9 @@
 
 mod diagrams;
 
-use crate::format::{hours_of, page_time, seconds, writes};
-use crate::rules::NeverPromote;
-use crate::system::{FailoverRun, Outcome, PolicyOf, Setup};
+use crate::lab::format::{hours_of, page_time, seconds, writes};
+use crate::model::rules::NeverPromote;
+use crate::model::system::{FailoverRun, Outcome, PolicyOf, Setup};
 use design_kit::comparison::progress_until;
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

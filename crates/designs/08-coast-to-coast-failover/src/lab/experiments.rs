@@ -1,8 +1,8 @@
 //! Simulations that the ledger recomputes.
 
-use crate::knobs::PERMANENT_LOSS;
-use crate::parameters::Parameters;
-use crate::system::{Outcome, run_once};
+use crate::lab::knobs::PERMANENT_LOSS;
+use crate::lab::parameters::Parameters;
+use crate::model::system::{Outcome, run_once};
 use design_kit::merge_runs;
 use models::{Input, Model, exactly, input, output};
 

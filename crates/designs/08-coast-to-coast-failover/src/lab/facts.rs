@@ -1,11 +1,11 @@
 //! The numbers that the design's pages quote by key.
 
-use crate::knobs::WRITE_RATE;
 use crate::lab::LAB;
-use crate::parameters::Parameters;
-use crate::repair::{self, Givens};
-use crate::rules::Timed;
-use crate::system::{Setup, SiteFault, SiteFaultKind, Way, run_once};
+use crate::lab::knobs::WRITE_RATE;
+use crate::lab::parameters::Parameters;
+use crate::model::repair::{self, Givens};
+use crate::model::rules::Timed;
+use crate::model::system::{Setup, SiteFault, SiteFaultKind, Way, run_once};
 use design_kit::lab::{Fact, SEED, facts_of, worksheet_answers};
 use sim::{Time, secs};
 

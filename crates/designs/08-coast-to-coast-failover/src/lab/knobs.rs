@@ -1,6 +1,6 @@
 //! The lab's knobs.
 
-use crate::system::Way;
+use crate::model::system::Way;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob};
 
 /// The value of [`OTHER_DIRECTION_DELAY`] that keeps a partition one-way.

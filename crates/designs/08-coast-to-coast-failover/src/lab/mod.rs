@@ -1,11 +1,20 @@
 //! The lab, which compares a timeout policy with waiting for an operator, on the same writes and faults.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::parameters::Parameters;
+pub(crate) mod comparison;
+pub mod experiments;
+pub mod facts;
+pub mod format;
+mod knobs;
+mod overview;
+pub(crate) mod parameters;
+pub(crate) mod sampling;
+
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
+use parameters::Parameters;
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {

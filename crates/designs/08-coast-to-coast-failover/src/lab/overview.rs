@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs;
-use crate::system::Way;
+use crate::lab::knobs;
+use crate::model::system::Way;
 use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 /// The East's databases are permanently lost.

@@ -1,9 +1,9 @@
 //! Turns lab settings into a policy and a simulation setup. Scenarios use it too, so that the lab can reproduce them.
 
-use crate::knobs::{self, KNOBS, PERMANENT_LOSS, STAYS_ONE_WAY};
-use crate::repair::Givens;
-use crate::rules::Timed;
-use crate::system::{FAULT_START, Setup, SiteFault, SiteFaultKind, Way, flapping};
+use crate::lab::knobs::{self, KNOBS, PERMANENT_LOSS, STAYS_ONE_WAY};
+use crate::model::repair::Givens;
+use crate::model::rules::Timed;
+use crate::model::system::{FAULT_START, Setup, SiteFault, SiteFaultKind, Way, flapping};
 use design_kit::lab::KnobValues;
 use sim::{Time, secs};
 

@@ -1,9 +1,9 @@
 //! Samples the two databases, their logs and each coast's writes, for the essay's system figures.
 
-use crate::parameters::{Parameters, from_seconds};
-use crate::policy::Site;
-use crate::system::journal::{BatchEntry, BatchStep};
-use crate::system::{FailoverRun, SiteFault, SiteFaultKind, Way};
+use crate::lab::parameters::{Parameters, from_seconds};
+use crate::model::policy::Site;
+use crate::model::system::journal::{BatchEntry, BatchStep};
+use crate::model::system::{FailoverRun, SiteFault, SiteFaultKind, Way};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;

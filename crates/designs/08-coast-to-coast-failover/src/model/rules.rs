@@ -1,6 +1,6 @@
 //! The built-in policies, used by the lab, the attack and the calculations.
 
-use crate::policy::{Action, Observation, Policy, Site};
+use crate::model::policy::{Action, Observation, Policy, Site};
 use sim::Time;
 
 /// Never promotes, and leaves the decision to an operator.

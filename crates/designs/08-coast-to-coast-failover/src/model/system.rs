@@ -17,8 +17,8 @@ mod orchestrator;
 mod run;
 mod store;
 
-use crate::policy::Site;
-use crate::repair::Givens;
+use crate::model::policy::Site;
+use crate::model::repair::Givens;
 use apps::Apps;
 use orchestrator::Orchestrator;
 use sim::{Id, Time, ms, secs};

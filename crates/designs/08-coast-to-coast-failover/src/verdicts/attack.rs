@@ -2,12 +2,12 @@
 //! policy does not.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::format::seconds;
-use crate::parameters::Parameters;
-use crate::policy::{Policy, Site};
-use crate::rules::Timed;
-use crate::system::{FailoverRun, Outcome, PolicyOf, Setup, Way};
+use crate::lab::comparison::Pair;
+use crate::lab::format::seconds;
+use crate::lab::parameters::Parameters;
+use crate::model::policy::{Policy, Site};
+use crate::model::rules::Timed;
+use crate::model::system::{FailoverRun, Outcome, PolicyOf, Setup, Way};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::Fact;

@@ -1,11 +1,11 @@
 //! Step `calculate`: four formulas, checked against cases that you can work out by hand, edge cases and the simulator.
 
 use crate::FOLDER;
-use crate::format::hours_of;
-use crate::parameters::Parameters;
-use crate::repair::{self, Givens};
-use crate::rules::Timed;
-use crate::system::{Outcome, run_once};
+use crate::lab::format::hours_of;
+use crate::lab::parameters::Parameters;
+use crate::model::repair::{self, Givens};
+use crate::model::rules::Timed;
+use crate::model::system::{Outcome, run_once};
 use design_kit::experiment::pool_runs;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};

@@ -1,13 +1,14 @@
 //! Step `choose`: settings for two services with opposite priorities.
 
-use crate::invariants::margin::ledger_split_brain;
-use crate::settings::candidate;
-use crate::trial::{Measured, STRANDED, scenario_spec};
-use crate::{FOLDER, misconceptions, settings};
+use crate::FOLDER;
+use crate::verdicts::invariants::margin::ledger_split_brain;
+use crate::verdicts::settings::candidate;
+use crate::verdicts::trial::{Measured, STRANDED, scenario_spec};
+use crate::verdicts::{misconceptions, settings};
 use design_kit::invariants::Invariants;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
-pub use crate::rules::Timed as Settings;
+pub use crate::model::rules::Timed as Settings;
 
 /// Your answer for this step.
 #[derive(Clone, Debug, PartialEq)]

@@ -8,8 +8,8 @@ mod rules;
 mod story;
 mod world;
 
-use crate::policy::Answer;
-use crate::system::Way::{self, Both, FromEast, ToEast};
+use crate::model::policy::Answer;
+use crate::model::system::Way::{self, Both, FromEast, ToEast};
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use rules::{MAX_LAG, Run, SETTLED, SHORT_PARTITION, TOLERATED_LAG};
 use sim::{Time, ms, secs};

@@ -1,10 +1,11 @@
 //! Step `operate`: the scenarios that test your policy, and its claim.
 
-use crate::invariants::{first_violation, one_way_outage_warning};
-use crate::policy::Answer;
-use crate::schedule::Schedule;
-use crate::trial::{Candidate, DOWNTIME, Measured, scenario_spec};
-use crate::{FOLDER, misconceptions};
+use crate::FOLDER;
+use crate::model::policy::Answer;
+use crate::verdicts::invariants::{first_violation, one_way_outage_warning};
+use crate::verdicts::misconceptions;
+use crate::verdicts::schedule::Schedule;
+use crate::verdicts::trial::{Candidate, DOWNTIME, Measured, scenario_spec};
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;
 

@@ -1,7 +1,7 @@
 //! Calls a policy with made-up inputs, so that misconceptions can tell similar failures apart.
 
-use crate::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
-use crate::rules::Timed;
+use crate::model::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
+use crate::model::rules::Timed;
 use sim::{Time, ms, secs};
 
 /// How many seconds each probe lasts.

@@ -1,7 +1,7 @@
 //! Varies a scenario's faults by seed, so that a policy can't rely on the details of one schedule.
 
-use crate::parameters::Parameters;
-use crate::system::{Setup, SiteFault, Way};
+use crate::lab::parameters::Parameters;
+use crate::model::system::{Setup, SiteFault, Way};
 use sim::{Stream, Time, ms, secs};
 
 /// The random stream for these variations, which no node uses.

@@ -2,8 +2,8 @@
 //!
 //! Each service's alternatives suit that service, so that "never promote" is not offered as the fix for a partition.
 
-use crate::rules::Timed as Settings;
-use crate::trial::{Candidate, Measured};
+use crate::model::rules::Timed as Settings;
+use crate::verdicts::trial::{Candidate, Measured};
 use design_kit::experiment::Chosen;
 use design_kit::trial::Setting;
 use sim::{Time, secs};

@@ -3,8 +3,8 @@
 //! A generated scenario can have many faults, of which only one matters. The verdict names what is left after
 //! shrinking.
 
-use crate::format::seconds;
-use crate::system::{FAULT_START, Setup, SiteFault, SiteFaultKind, Way};
+use crate::lab::format::seconds;
+use crate::model::system::{FAULT_START, Setup, SiteFault, SiteFaultKind, Way};
 use sim::fault::{Fault, FaultKind, FaultTarget, Schedule, shrink};
 use sim::secs;
 use std::cell::Cell;

@@ -1,8 +1,8 @@
 //! Measures when an answer froze the East and promoted the West, so that a verdict can report what happened.
 
-use crate::format::seconds;
-use crate::policy::Site;
-use crate::system::{FailoverRun, SiteFault};
+use crate::lab::format::seconds;
+use crate::model::policy::Site;
+use crate::model::system::{FailoverRun, SiteFault};
 use sim::Time;
 
 /// When the first event of some kind occurred in each run.

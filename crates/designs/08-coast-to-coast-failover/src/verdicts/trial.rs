@@ -4,16 +4,17 @@ mod behaviour;
 pub(crate) mod example;
 mod summary;
 
-use crate::comparison::{Pair, histories};
-use crate::format::{Hours, hours_of, overlap, page_time, seconds, writes};
-use crate::parameters::Parameters;
-use crate::policy::Policy;
-use crate::probes::{Probes, freezes_on_other_inputs, promotes_with_live_stream};
-use crate::rules::Timed;
-use crate::schedule::Schedule;
-use crate::system::{FailoverRun, Outcome, PolicyOf, Setup, WRITES_RESUME, run_once};
-use crate::timing::Timing;
-use crate::{FOLDER, shrink};
+use crate::FOLDER;
+use crate::lab::comparison::{Pair, histories};
+use crate::lab::format::{Hours, hours_of, overlap, page_time, seconds, writes};
+use crate::lab::parameters::Parameters;
+use crate::model::policy::Policy;
+use crate::model::rules::Timed;
+use crate::model::system::{FailoverRun, Outcome, PolicyOf, Setup, WRITES_RESUME, run_once};
+use crate::verdicts::probes::{Probes, freezes_on_other_inputs, promotes_with_live_stream};
+use crate::verdicts::schedule::Schedule;
+use crate::verdicts::shrink;
+use crate::verdicts::timing::Timing;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Chosen, Experiment, ScenarioSpec};
@@ -155,7 +156,7 @@ impl Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 5;
     const MAX_RUNS: u64 = 80;
     type System = SystemUnderTest;

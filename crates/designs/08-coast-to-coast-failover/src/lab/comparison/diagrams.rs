@@ -1,8 +1,8 @@
 //! Draws a run: which coast accepted writes, and the messages around the failover decision.
 
-use crate::format::{seconds, writes};
-use crate::policy::{Action, Site};
-use crate::system::{
+use crate::lab::format::{seconds, writes};
+use crate::model::policy::{Action, Site};
+use crate::model::system::{
     CLOUD_ORCHESTRATOR, EAST_ORCHESTRATOR, EAST_STORE, FAULT_START, FailoverRun, SiteFaultKind, WEST_ORCHESTRATOR,
     WEST_STORE, Way,
 };

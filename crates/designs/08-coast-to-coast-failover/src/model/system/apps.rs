@@ -2,7 +2,7 @@
 
 use super::journal::{self, BatchStep};
 use super::{FAULT_START, Msg, Setup, store_of};
-use crate::policy::Site;
+use crate::model::policy::Site;
 use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
 
 const SEND: u64 = 0;

@@ -1,7 +1,7 @@
 //! What the nodes record, for the example of a failure and for the essay's figures.
 
 use super::{CLOUD_ORCHESTRATOR, Span, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE};
-use crate::policy::{Action, Observation, Site};
+use crate::model::policy::{Action, Observation, Site};
 use sim::{Id, Time};
 
 /// Something that happened at one site.

@@ -5,7 +5,7 @@ use super::{
     CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, Msg, Setup, Status, WEST_APPS, WEST_ORCHESTRATOR,
     WEST_STORE, store_of,
 };
-use crate::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
+use crate::model::policy::{Action, Observation, Policy, Site, UPTIME_AT_START};
 use sim::{Cx, Id, Node, NodeView, Time, ms, secs};
 
 const TICK: u64 = 0;

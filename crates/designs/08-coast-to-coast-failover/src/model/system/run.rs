@@ -6,8 +6,8 @@ use super::{
     Apps, CLOUD_ORCHESTRATOR, EAST_APPS, EAST_ORCHESTRATOR, EAST_STORE, Entry, Orchestrator, Outcome, Part, Setup,
     Store, WEST_APPS, WEST_ORCHESTRATOR, WEST_STORE,
 };
-use crate::policy::{Policy, Site};
-use crate::repair;
+use crate::model::policy::{Policy, Site};
+use crate::model::repair;
 use design_kit::Simulation;
 use sim::properties::Properties;
 use sim::{Clock, Dist, Sim, Time, secs};

@@ -1,7 +1,7 @@
 //! Checks the ledger's timeouts against the worst timing of the orchestrators' calls, which few simulated runs have.
 
 use super::world::{NORMAL_LAG, SECOND};
-use crate::rules::Timed;
+use crate::model::rules::Timed;
 use design_kit::example::duration;
 use design_kit::invariants::{Counterexample, Violation};
 use sim::{Time, secs};

@@ -2,8 +2,8 @@
 
 use super::story::{Harm, Narrator};
 use super::world::{NORMAL_LAG, Outage, Phase, SECOND, World, whole_seconds};
-use crate::policy::{Answer, Site};
-use crate::trial::TOLERATED_OVERLAP;
+use crate::model::policy::{Answer, Site};
+use crate::verdicts::trial::TOLERATED_OVERLAP;
 use design_kit::invariants::Counterexample;
 use sim::{Time, secs};
 

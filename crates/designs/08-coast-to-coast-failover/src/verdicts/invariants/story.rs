@@ -1,9 +1,9 @@
 //! Tells what happened in a made-up case, and which rule the policy broke.
 
 use super::world::{Outage, Phase, World};
-use crate::policy::{Observation, Site, UPTIME_AT_START};
-use crate::system::Way;
-use crate::trial::example::{call, lane};
+use crate::model::policy::{Observation, Site, UPTIME_AT_START};
+use crate::model::system::Way;
+use crate::verdicts::trial::example::{call, lane};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::invariants::{Counterexample, Violation};
 use sim::Time;

@@ -1,11 +1,11 @@
 //! A coarse model of the system, which steps in whole seconds, so that it can cover days.
 //!
-//! The orchestrators observe what they would in [`system`](crate::system). But they are called at the same moment, and
+//! The orchestrators observe what they would in [`system`](crate::model::system). But they are called at the same moment, and
 //! messages take no time, so when a fault ends, each hears from every reachable node before its next call.
 
-use crate::policy::{Action, Answer, Observation, Site, UPTIME_AT_START};
-use crate::probes::HEALTHY;
-use crate::system::Way;
+use crate::model::policy::{Action, Answer, Observation, Site, UPTIME_AT_START};
+use crate::model::system::Way;
+use crate::verdicts::probes::HEALTHY;
 use sim::{Time, ms, secs};
 
 pub(super) const SECOND: Time = secs(1);

@@ -4,12 +4,12 @@ mod story;
 
 pub(crate) use story::{call, lane};
 
-use crate::format::{hours_of, page_time, seconds, writes};
-use crate::policy::Site;
-use crate::repair;
-use crate::system::journal::{Entry, Step};
-use crate::system::{Outcome, PAGE_CALLS, Setup, Span};
-use crate::trial::{BOTH_COASTS, DOWNTIME, Measured, PAGE_LATENCY, PROMOTIONS, REPAIR, STRANDED};
+use crate::lab::format::{hours_of, page_time, seconds, writes};
+use crate::model::policy::Site;
+use crate::model::repair;
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{Outcome, PAGE_CALLS, Setup, Span};
+use crate::verdicts::trial::{BOTH_COASTS, DOWNTIME, Measured, PAGE_LATENCY, PROMOTIONS, REPAIR, STRANDED};
 use design_kit::example::{Draft, FailedRun};
 use sim::{Time, secs};
 

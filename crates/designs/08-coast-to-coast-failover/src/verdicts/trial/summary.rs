@@ -1,8 +1,8 @@
 //! Describes a failure that matches no misconception.
 
-use crate::format::{hours_of, page_afterwards, seconds, writes};
-use crate::policy::Site;
-use crate::trial::Evidence;
+use crate::lab::format::{hours_of, page_afterwards, seconds, writes};
+use crate::model::policy::Site;
+use crate::verdicts::trial::Evidence;
 use design_kit::divergence::{Series, Signal, Worse};
 use sim::ms;
 

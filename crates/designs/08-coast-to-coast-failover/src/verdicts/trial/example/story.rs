@@ -1,10 +1,10 @@
 //! Tells the story of one run: its faults, the decisions that changed a database, and those that explain the harm.
 
 use super::{Focus, Harm, History, PROMPTLY};
-use crate::format::seconds;
-use crate::policy::{Action, Observation, Site, UPTIME_AT_START};
-use crate::system::journal::{Entry, Step};
-use crate::system::{Setup, SiteFault, SiteFaultKind, Way};
+use crate::lab::format::seconds;
+use crate::model::policy::{Action, Observation, Site, UPTIME_AT_START};
+use crate::model::system::journal::{Entry, Step};
+use crate::model::system::{Setup, SiteFault, SiteFaultKind, Way};
 use design_kit::example::{Call, Event, Story, duration};
 use figures::number;
 use sim::{Time, secs};
