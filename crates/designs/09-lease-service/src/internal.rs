@@ -1,14 +1,14 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::knobs::KNOBS;
 use crate::lab;
-use crate::system::{Incident, System};
+use crate::lab::knobs::KNOBS;
+use crate::model::system::{Incident, System};
 
-pub use crate::comparison::Pair;
-pub use crate::invariants::handovers::first_violation;
-pub use crate::replay::replay;
-pub use crate::system::journal::Entry;
-pub use crate::trial::example::{History, typical_downtime};
+pub use crate::lab::comparison::Pair;
+pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::invariants::handovers::first_violation;
+pub use crate::verdicts::replay::replay;
+pub use crate::verdicts::trial::example::{History, typical_downtime};
 
 /// The system that the lab starts with.
 pub fn default_system() -> System {

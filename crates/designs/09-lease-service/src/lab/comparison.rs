@@ -1,6 +1,6 @@
 //! Presents two policies in the same incidents, for the lab and for replays.
 
-use crate::system::{Incident, IncidentKind, System, SystemRun, Totals};
+use crate::model::system::{Incident, IncidentKind, System, SystemRun, Totals};
 use design_kit::comparison::Side;
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

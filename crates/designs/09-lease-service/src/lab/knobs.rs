@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::policy::{Answer, Fence, Rule};
-use crate::system::IncidentKind;
+use crate::model::policy::{Answer, Fence, Rule};
+use crate::model::system::IncidentKind;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 use sim::Time;
 

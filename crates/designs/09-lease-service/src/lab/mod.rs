@@ -1,12 +1,17 @@
 //! The lab, which runs two policies through the same incidents.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS, RANDOM_START};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::system::{System, SystemRun};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+
+use crate::model::system::{System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::{KNOBS, RANDOM_START};
+use overview::{ANSWERS, OVERVIEW};
 use sim::Time;
 
 /// This design's lab.

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs;
-use crate::system::IncidentKind;
+use crate::lab::knobs;
+use crate::model::system::IncidentKind;
 use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const PARTITION: &[(&str, &str)] = &[("fault", "cut"), ("lasts", "40"), ("tail", "no")];

@@ -6,7 +6,7 @@
 pub(crate) mod journal;
 mod nodes;
 
-use crate::policy::Answer;
+use crate::model::policy::Answer;
 use design_kit::Simulation;
 use nodes::{FIRST, LockService, Part, SERVICE, STORE, Store, Worker};
 use sim::fault::{FaultKind, FaultTarget};

@@ -2,10 +2,10 @@
 //! token.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, describe};
-use crate::knobs::{BuiltInPolicy, COMPARED_WITH, FAULT_DURATION, FAULT_START, KNOBS, MESSAGE_DELAY, POLICY};
-use crate::system::{Incident, System, SystemRun};
-use crate::trial::format_time;
+use crate::lab::comparison::{Pair, describe};
+use crate::lab::knobs::{BuiltInPolicy, COMPARED_WITH, FAULT_DURATION, FAULT_START, KNOBS, MESSAGE_DELAY, POLICY};
+use crate::model::system::{Incident, System, SystemRun};
+use crate::verdicts::trial::format_time;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::comparison::Side;
 use design_kit::lab::{Fact, LabSettings};
@@ -156,7 +156,7 @@ impl AttackOutcome for Outcome {
     }
 
     fn replay(&self, seed: u64) -> Replay {
-        crate::replay::replay(|| Pair::new(sides(&self.attack, seed)))
+        crate::verdicts::replay::replay(|| Pair::new(sides(&self.attack, seed)))
     }
 }
 

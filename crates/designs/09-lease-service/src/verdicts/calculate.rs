@@ -1,7 +1,7 @@
 //! Step `calculate`: checks the formulas for majorities and for the shortest safe lease.
 
 use crate::FOLDER;
-use crate::facts::MINUTES_PER_YEAR;
+use crate::lab::facts::MINUTES_PER_YEAR;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 use models::replication::{no_majority, tolerated};

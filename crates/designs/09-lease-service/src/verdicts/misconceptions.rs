@@ -1,8 +1,8 @@
 //! The misconceptions that a failed operate step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::system::ROUND;
-use crate::trial::summary::holder_behaviour;
-use crate::trial::{CORRUPTED, DOWNTIME, Evidence, ORDERS_WITHOUT_LEASE, corrupted, format_time};
+use crate::model::system::ROUND;
+use crate::verdicts::trial::summary::holder_behaviour;
+use crate::verdicts::trial::{CORRUPTED, DOWNTIME, Evidence, ORDERS_WITHOUT_LEASE, corrupted, format_time};
 use design_kit::format::percentage;
 use design_kit::trial::Misconception;
 use sim::{Time, secs};

@@ -1,10 +1,10 @@
 //! Step `operate`: the scenarios that test a learner's policy.
 
-use crate::invariants::{handovers, partitions};
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::trial::{INCIDENTS_WITH_ORDERS, Measured};
+use crate::model::policy::Answer;
+use crate::verdicts::invariants::{handovers, partitions};
+use crate::verdicts::misconceptions;
+use crate::verdicts::trial::{INCIDENTS_WITH_ORDERS, Measured};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

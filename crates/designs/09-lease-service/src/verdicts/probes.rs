@@ -1,8 +1,8 @@
 //! Calls a policy with made-up inputs, so that misconceptions can tell similar failures apart.
 
-use crate::knobs::BuiltInPolicy;
-use crate::policy::{Answer, Kind, Observation, Request};
-use crate::system::ROUND;
+use crate::lab::knobs::BuiltInPolicy;
+use crate::model::policy::{Answer, Kind, Observation, Request};
+use crate::model::system::ROUND;
 use sim::{Time, secs};
 
 /// How many rounds the steady-state probe lasts.

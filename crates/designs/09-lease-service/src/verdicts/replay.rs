@@ -1,7 +1,7 @@
 //! Builds replays. A run covers hours and a race takes seconds, so only the example incident's race is animated.
 
-use crate::comparison::Pair;
-use crate::system::Incident;
+use crate::lab::comparison::Pair;
+use crate::model::system::Incident;
 use design_kit::Comparison;
 use design_kit::playback::{Length, Playable, Segment, record_if_capturing};
 use design_kit::replay::Replay;

@@ -5,10 +5,10 @@ pub(crate) mod example;
 pub(crate) mod summary;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::knobs::{BuiltInPolicy, POLICY};
-use crate::policy::Answer;
-use crate::system::{System, SystemRun, Totals};
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{BuiltInPolicy, POLICY};
+use crate::model::policy::Answer;
+use crate::model::system::{System, SystemRun, Totals};
 use design_kit::Axis;
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
@@ -22,7 +22,7 @@ use sim::Time;
 use sim::parts::{Merge, ratio};
 use std::ops::Deref;
 
-pub use crate::probes::Probes;
+pub use crate::verdicts::probes::Probes;
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;
@@ -44,7 +44,7 @@ impl Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 24;
     type System = System;
@@ -66,7 +66,7 @@ impl Experiment for Measured {
     fn replay(scenario: &ScenarioSpec<System>, answer: &dyn Fn() -> Answer, seed: u64) -> Replay {
         let side = |name, policy| Side { name, run: SystemRun::new(&scenario.system, policy, seed) };
         let clock_check = || BuiltInPolicy::Clock.build(scenario.system.lease_duration);
-        crate::replay::replay(|| Pair::new([side("your policy", answer), side("clock check", &clock_check)]))
+        crate::verdicts::replay::replay(|| Pair::new([side("your policy", answer), side("clock check", &clock_check)]))
     }
 
     fn lab_settings(e: &Evidence) -> judge::replay::Lab {

@@ -2,7 +2,7 @@
 
 use super::Incident;
 use super::nodes::FIRST;
-use crate::policy::{Observation, Request};
+use crate::model::policy::{Observation, Request};
 use sim::{Id, Time};
 
 /// An entry in the journal.

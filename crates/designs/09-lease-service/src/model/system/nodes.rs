@@ -2,7 +2,7 @@
 
 use super::journal::{self, Step};
 use super::{Incident, LateWrite, ROUND, Record, System};
-use crate::policy::{Answer, Kind, Observation, Request};
+use crate::model::policy::{Answer, Kind, Observation, Request};
 use sim::{Cx, Id, Node, NodeView, Time, TimerId, ms};
 use std::cell::RefCell;
 use std::rc::Rc;

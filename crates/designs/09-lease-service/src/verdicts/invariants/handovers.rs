@@ -1,8 +1,8 @@
 //! Calls a store with made-up requests, in orders and after delays that the simulated incidents don't produce.
 
-use crate::policy::{Answer, Kind, Request};
-use crate::system::{ROUND, System};
-use crate::trial::example::story::{FIRST, SECOND, SERVICE, STORE, accepts_call};
+use crate::model::policy::{Answer, Kind, Request};
+use crate::model::system::{ROUND, System};
+use crate::verdicts::trial::example::story::{FIRST, SECOND, SERVICE, STORE, accepts_call};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};

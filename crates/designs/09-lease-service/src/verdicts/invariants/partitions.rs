@@ -1,8 +1,8 @@
 //! Calls a holder through made-up partitions and pauses, and then checks that it works as it did before.
 
-use crate::policy::{Answer, Observation};
-use crate::system::{ROUND, System};
-use crate::trial::example::story::{COURIERS, FIRST, SECOND, SERVICE, goes_on_call};
+use crate::model::policy::{Answer, Observation};
+use crate::model::system::{ROUND, System};
+use crate::verdicts::trial::example::story::{COURIERS, FIRST, SECOND, SERVICE, goes_on_call};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::counted;
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};

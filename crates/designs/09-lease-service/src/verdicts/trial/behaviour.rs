@@ -1,7 +1,7 @@
 //! What a failing policy did, for the opening of its verdict.
 
 use super::{CORRUPTED, DOWNTIME, Evidence, ORDERS_WITHOUT_LEASE};
-use crate::system::ROUND;
+use crate::model::system::ROUND;
 use design_kit::trial::{Objective, first_true};
 use sim::Time;
 

@@ -2,10 +2,10 @@
 
 pub(crate) mod story;
 
-use crate::policy::Kind;
-use crate::system::journal::{Entry, Step, Who};
-use crate::system::{Incident, IncidentKind, ROUND, System};
-use crate::trial::{CORRUPTED, DOWNTIME, Measured, behaviour};
+use crate::model::policy::Kind;
+use crate::model::system::journal::{Entry, Step, Who};
+use crate::model::system::{Incident, IncidentKind, ROUND, System};
+use crate::verdicts::trial::{CORRUPTED, DOWNTIME, Measured, behaviour};
 use design_kit::example::{Draft, FailedRun, duration};
 use design_kit::format::counted;
 use sim::Time;

@@ -1,8 +1,8 @@
 //! Describes a failure that matches no misconception.
 
-use crate::probes::{ErraticSkips, STEADY_ROUNDS};
-use crate::system::IncidentKind;
-use crate::trial::{Evidence, corrupted, format_time};
+use crate::model::system::IncidentKind;
+use crate::verdicts::probes::{ErraticSkips, STEADY_ROUNDS};
+use crate::verdicts::trial::{Evidence, corrupted, format_time};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::percentage;
 

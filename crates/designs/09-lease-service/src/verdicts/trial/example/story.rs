@@ -1,9 +1,9 @@
 //! Tells the story of one incident. Times count from its start.
 
 use super::{Case, Moment};
-use crate::policy::{Kind, Observation, Request};
-use crate::system::journal::{Step, Who};
-use crate::system::{CLOCK_START, IncidentKind, ROUND, System};
+use crate::model::policy::{Kind, Observation, Request};
+use crate::model::system::journal::{Step, Who};
+use crate::model::system::{CLOCK_START, IncidentKind, ROUND, System};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::counted;
 use figures::number;
