@@ -1,11 +1,11 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::system::System;
-use crate::system::schedules::{OPTIONS, ScheduledFault};
-use crate::trial::Log;
+use crate::model::system::System;
+use crate::model::system::schedules::{OPTIONS, ScheduledFault};
+use crate::verdicts::trial::Log;
 
-pub use crate::system::journal::Entry;
-pub use crate::trial::example::{avoidable_loss, avoidable_timeout};
+pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::trial::example::{avoidable_loss, avoidable_timeout};
 
 /// The system for lab settings such as `schedule=power`.
 pub fn system_with(settings: &str) -> System {

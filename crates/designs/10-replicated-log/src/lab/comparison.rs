@@ -1,7 +1,7 @@
 //! Presents two logs under the same fault schedule, for the lab and for replays.
 
-use crate::system::schedules::{FaultKind, ScheduledFault};
-use crate::system::{Fate, SystemRun, Totals, WRITES};
+use crate::model::system::schedules::{FaultKind, ScheduledFault};
+use crate::model::system::{Fate, SystemRun, Totals, WRITES};
 use design_kit::comparison::{Side, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

@@ -1,9 +1,9 @@
 //! The numbers that the design's pages quote by key, and the published result that the ledger recomputes.
 
 use crate::lab::{LAB, system_with};
-use crate::policy::{Acks, Election, Settings};
-use crate::system::schedules::{FaultKind, ScheduledFault};
-use crate::system::{Fate, System, SystemRun, Totals, WRITES};
+use crate::model::policy::{Acks, Election, Settings};
+use crate::model::system::schedules::{FaultKind, ScheduledFault};
+use crate::model::system::{Fate, System, SystemRun, Totals, WRITES};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use models::{Model, exactly, input, output};
 use sim::{Time, secs};

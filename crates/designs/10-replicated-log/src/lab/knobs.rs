@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::policy::{Acks, Election, Settings};
-use crate::system::schedules::{self, Schedule};
+use crate::model::policy::{Acks, Election, Settings};
+use crate::model::system::schedules::{self, Schedule};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 
 /// The acknowledgement policies that the lab can compare.

@@ -1,13 +1,18 @@
 //! The lab, which runs two acknowledgement policies under the same fault schedule.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, AckPolicy, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Settings;
-use crate::system::{System, SystemRun};
+pub(crate) mod comparison;
+pub mod facts;
+mod knobs;
+mod overview;
+
+use crate::model::policy::Settings;
+use crate::model::system::{System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, LabSettings, MapAxes};
+use knobs::{AckPolicy, KNOBS};
+use overview::{ANSWERS, OVERVIEW};
 use sim::{ms, secs};
 
 /// This design's lab.

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, AckPolicy};
-use crate::policy::Acks;
+use crate::lab::knobs::{self, AckPolicy};
+use crate::model::policy::Acks;
 use design_kit::lab::{ChoiceKnob, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const HANGS: &[(&str, &str)] = &[("schedule", "hangs")];

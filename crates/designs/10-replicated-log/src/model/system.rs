@@ -10,7 +10,7 @@ pub(crate) mod journal;
 mod partition;
 pub mod schedules;
 
-use crate::policy::{Answer, Settings};
+use crate::model::policy::{Answer, Settings};
 use design_kit::Simulation;
 use partition::Partition;
 pub(crate) use partition::TICK;

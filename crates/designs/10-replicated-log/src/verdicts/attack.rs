@@ -2,11 +2,11 @@
 //! power.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::policy::{Election, Settings};
-use crate::system::schedules::{FaultKind, ScheduledFault};
-use crate::system::{FLUSH_EVERY, Fate, System, SystemRun};
-use crate::trial::{Log, pooled};
+use crate::lab::comparison::Pair;
+use crate::model::policy::{Election, Settings};
+use crate::model::system::schedules::{FaultKind, ScheduledFault};
+use crate::model::system::{FLUSH_EVERY, Fate, System, SystemRun};
+use crate::verdicts::trial::{Log, pooled};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::comparison::Side;

@@ -1,9 +1,9 @@
 //! Step `choose`: settings for three logs.
 
-use crate::misconceptions;
-use crate::policy::Settings;
-use crate::settings::SETTINGS;
-use crate::trial::{LOST, Log, Measured, scenario_spec};
+use crate::model::policy::Settings;
+use crate::verdicts::misconceptions;
+use crate::verdicts::settings::SETTINGS;
+use crate::verdicts::trial::{LOST, Log, Measured, scenario_spec};
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 
 /// A learner's answer to this step.

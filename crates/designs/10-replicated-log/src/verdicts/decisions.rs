@@ -1,6 +1,6 @@
 //! Records what a policy decided during a run, so that feedback can say what actually happened.
 
-use crate::policy::{Answer, Elect, Policy, Replica};
+use crate::model::policy::{Answer, Elect, Policy, Replica};
 use std::cell::RefCell;
 use std::rc::Rc;
 

@@ -6,11 +6,11 @@
 mod cluster;
 mod mistake;
 
-use crate::policy::Answer;
-use crate::system::schedules::FaultKind::{self, Crashes, Destroyed, LosesPower};
-use crate::system::schedules::{ScheduledFault, fault};
-use crate::system::{FLUSH_EVERY, TICK};
-use crate::variation::NUMBERINGS;
+use crate::model::policy::Answer;
+use crate::model::system::schedules::FaultKind::{self, Crashes, Destroyed, LosesPower};
+use crate::model::system::schedules::{ScheduledFault, fault};
+use crate::model::system::{FLUSH_EVERY, TICK};
+use crate::verdicts::variation::NUMBERINGS;
 use cluster::Cluster;
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use sim::{Time, secs};

@@ -1,9 +1,9 @@
 //! The misconceptions that a failed step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::policy::{Acks, Election, Settings};
-use crate::system::Fate;
-use crate::trial::feedback::{describe_wait, needless_wait};
-use crate::trial::{DUPLICATED, Evidence, LOST, MEDIAN, Probes, REPLICAS, TIMED_OUT, format_count, settings};
+use crate::model::policy::{Acks, Election, Settings};
+use crate::model::system::Fate;
+use crate::verdicts::trial::feedback::{describe_wait, needless_wait};
+use crate::verdicts::trial::{DUPLICATED, Evidence, LOST, MEDIAN, Probes, REPLICAS, TIMED_OUT, format_count, settings};
 use design_kit::trial::Misconception;
 
 /// Whether the settings require at least two of three replicas to have each record.

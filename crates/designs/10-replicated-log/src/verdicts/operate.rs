@@ -1,10 +1,11 @@
 //! Step `operate`: the fault schedules that a learner's policy is tested under, and its claim.
 
-use crate::policy::Answer;
-use crate::system::System;
-use crate::system::schedules::{POWER_CUT_WITH_SLOW_BROKER, STAGGERED_CRASHES_AND_POWER_CUT};
-use crate::trial::{Log, Measured, TIMED_OUT, custom_spec, scenario_spec};
-use crate::{FOLDER, invariants, misconceptions};
+use crate::FOLDER;
+use crate::model::policy::Answer;
+use crate::model::system::System;
+use crate::model::system::schedules::{POWER_CUT_WITH_SLOW_BROKER, STAGGERED_CRASHES_AND_POWER_CUT};
+use crate::verdicts::trial::{Log, Measured, TIMED_OUT, custom_spec, scenario_spec};
+use crate::verdicts::{invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

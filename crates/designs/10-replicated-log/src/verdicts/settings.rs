@@ -1,7 +1,7 @@
 //! The settings of the choose step, and the alternatives that are tried when one of them may have caused a failure.
 
-use crate::policy::{Acks, Election, Settings, rejects_every_write};
-use crate::trial::{Log, Measured};
+use crate::model::policy::{Acks, Election, Settings, rejects_every_write};
+use crate::verdicts::trial::{Log, Measured};
 use design_kit::trial::Setting;
 
 pub(crate) static SETTINGS: &[Setting<Measured>] = &[

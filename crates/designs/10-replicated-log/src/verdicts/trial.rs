@@ -4,14 +4,15 @@ mod behaviour;
 pub(crate) mod example;
 pub(crate) mod feedback;
 
-use crate::comparison::Pair;
-use crate::decisions::{self, Decisions};
+use crate::FOLDER;
+use crate::lab::comparison::Pair;
 use crate::lab::{lab_arguments, system_with};
-use crate::policy::{Answer, Elect, Election, Replica, Settings};
-use crate::system::journal::Entry;
-use crate::system::schedules::ScheduledFault;
-use crate::system::{Fate, System, SystemRun, Totals};
-use crate::{FOLDER, variation};
+use crate::model::policy::{Answer, Elect, Election, Replica, Settings};
+use crate::model::system::journal::Entry;
+use crate::model::system::schedules::ScheduledFault;
+use crate::model::system::{Fate, System, SystemRun, Totals};
+use crate::verdicts::decisions::{self, Decisions};
+use crate::verdicts::variation;
 use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
@@ -135,7 +136,7 @@ fn probes(policy: &dyn Fn() -> Option<Answer>) -> Option<Probes> {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 2;
     const MAX_RUNS: u64 = 16;
     type System = System;

@@ -2,8 +2,8 @@
 //!
 //! The variants take turns instead of being drawn at random, so that even a few runs cover them evenly.
 
-use crate::policy::{Answer, Elect, Policy, Replica};
-use crate::system::System;
+use crate::model::policy::{Answer, Elect, Policy, Replica};
+use crate::model::system::System;
 
 /// The numbers that a policy sees for brokers A, B and C.
 pub(crate) const NUMBERINGS: [[usize; 3]; 6] = [[0, 1, 2], [1, 2, 0], [2, 0, 1], [0, 2, 1], [2, 1, 0], [1, 0, 2]];

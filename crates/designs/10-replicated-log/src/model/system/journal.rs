@@ -2,7 +2,7 @@
 
 use super::Fate;
 use super::schedules::ScheduledFault;
-use crate::policy::{Elect, Replica};
+use crate::model::policy::{Elect, Replica};
 use sim::Time;
 
 /// One event in a recorded run.

@@ -3,7 +3,7 @@
 use super::journal::Entry;
 use super::schedules::{FaultKind, ScheduledFault};
 use super::{Fate, System, WRITES, flushes_at};
-use crate::policy::{Acks, Answer, Elect, Replica};
+use crate::model::policy::{Acks, Answer, Elect, Replica};
 use design_kit::journal;
 use sim::{Cx, Health, Id, Latencies, Node, NodeView, Stream, Time, ms, secs};
 use std::collections::VecDeque;

@@ -4,11 +4,11 @@
 //! record in a log was acknowledged, logs never diverge, and a log is just its length.
 
 use super::mistake::Mistake;
-use crate::policy::{Answer, Elect, Replica};
-use crate::system::schedules::{FaultKind, ScheduledFault};
-use crate::system::{System, TICK, flushes_at};
-use crate::trial::example::story::{BROKERS, CONTROLLER, accepts_call, elect_call};
-use crate::variation::NUMBERINGS;
+use crate::model::policy::{Answer, Elect, Replica};
+use crate::model::system::schedules::{FaultKind, ScheduledFault};
+use crate::model::system::{System, TICK, flushes_at};
+use crate::verdicts::trial::example::story::{BROKERS, CONTROLLER, accepts_call, elect_call};
+use crate::verdicts::variation::NUMBERINGS;
 use design_kit::example::{Event, Story};
 use design_kit::format::grouped;
 use sim::{Time, secs};

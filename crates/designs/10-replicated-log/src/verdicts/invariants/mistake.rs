@@ -2,8 +2,8 @@
 
 use super::Outage;
 use super::cluster::{Cluster, MAX_STALL};
-use crate::system::schedules::FaultKind;
-use crate::trial::example::story::{BROKERS, CONTROLLER};
+use crate::model::system::schedules::FaultKind;
+use crate::verdicts::trial::example::story::{BROKERS, CONTROLLER};
 use design_kit::example::{Draft, Event, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Violation};

@@ -2,10 +2,10 @@
 
 pub(crate) mod story;
 
-use crate::system::journal::Entry;
-use crate::system::{Fate, System, TICK};
-use crate::trial::{LOST, Measured, TIMED_OUT};
-use crate::variation;
+use crate::model::system::journal::Entry;
+use crate::model::system::{Fate, System, TICK};
+use crate::verdicts::trial::{LOST, Measured, TIMED_OUT};
+use crate::verdicts::variation;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::format::grouped;
 use sim::Time;

@@ -1,9 +1,9 @@
 //! Describes an answer's runs, for a verdict that names no misconception.
 
-use crate::comparison::describe_outcomes;
-use crate::policy::{Acks, rejects_every_write};
-use crate::system::{Fate, SystemRun, TICK, WRITES};
-use crate::trial::{Evidence, settings};
+use crate::lab::comparison::describe_outcomes;
+use crate::model::policy::{Acks, rejects_every_write};
+use crate::model::system::{Fate, SystemRun, TICK, WRITES};
+use crate::verdicts::trial::{Evidence, settings};
 use design_kit::divergence::{Series, Signal, Worse};
 use sim::parts::ratio;
 use sim::{Time, secs};

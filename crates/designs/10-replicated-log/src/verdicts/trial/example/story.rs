@@ -1,9 +1,9 @@
 //! Tells the story of one record. Brokers have the numbers that the policy saw.
 
 use super::Journal;
-use crate::policy::{Elect, Replica};
-use crate::system::journal::Entry;
-use crate::system::schedules::{FaultKind, ScheduledFault};
+use crate::model::policy::{Elect, Replica};
+use crate::model::system::journal::Entry;
+use crate::model::system::schedules::{FaultKind, ScheduledFault};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::grouped;
 use sim::Time;

@@ -1,0 +1,4 @@
+//! The simulated system. It uses nothing else in this crate.
+
+pub mod policy;
+pub mod system;
