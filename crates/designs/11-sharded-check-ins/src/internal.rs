@@ -1,9 +1,9 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::growth::{Choice, Service, Shard};
+use crate::model::growth::{Choice, Service, Shard};
 use design_kit::lab::LabSettings;
 
-pub use crate::sampling::sample;
+pub use crate::lab::sampling::sample;
 
 /// The service for lab settings such as `first_half=50`.
 pub fn service_with(settings: &str) -> Service {

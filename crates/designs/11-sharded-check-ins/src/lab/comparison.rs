@@ -1,7 +1,7 @@
 //! Presents two choices for the same service, for the lab and for replays.
 
-use crate::growth::Projection;
-use crate::system::{DAY, Site, SiteRun, Totals};
+use crate::model::growth::Projection;
+use crate::model::system::{DAY, Site, SiteRun, Totals};
 use design_kit::comparison::{Side, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

@@ -1,7 +1,7 @@
 //! The numbers that the design's pages quote by key, and the published result that the ledger recomputes.
 
-use crate::growth::{Choice, Key, Projection, Service, Watch};
 use crate::lab::LAB;
+use crate::model::growth::{Choice, Key, Projection, Service, Watch};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use judge::percent;
 use models::{Model, exactly, input, output};

@@ -1,6 +1,6 @@
 //! The lab's knobs.
 
-use crate::growth::{Key, Watch};
+use crate::model::growth::{Key, Watch};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 
 /// A sharding scheme and an alert metric that the lab can compare. The alert's threshold is a separate knob.

@@ -1,13 +1,19 @@
 //! The lab, which runs two sharding and alerting policies with the same growth and the same requests.
 
-use crate::comparison::Pair;
-use crate::growth::{Choice, Service};
-use crate::knobs::{self, BuiltInPolicy, KNOBS, NEVER};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::system::Site;
+pub(crate) mod comparison;
+pub mod facts;
+mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::growth::{Choice, Service};
+use crate::model::system::Site;
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, LabSettings, MapAxes};
 use judge::Percent;
+use knobs::{BuiltInPolicy, KNOBS, NEVER};
+use overview::{ANSWERS, OVERVIEW};
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {

@@ -1,8 +1,8 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::comparison::on_day;
-use crate::growth::Key;
-use crate::knobs;
+use crate::lab::comparison::on_day;
+use crate::lab::knobs;
+use crate::model::growth::Key;
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 pub(crate) static ANSWERS: [WorksheetAnswer; 6] = [

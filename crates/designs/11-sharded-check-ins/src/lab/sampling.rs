@@ -1,8 +1,8 @@
 //! Samples the shards, and the first one's disk and pages, for the essay's system figures.
 
-use crate::growth::{Projection, STEPS_PER_DAY, Service, Shard, Watch};
-use crate::system::{DAY, Site, SiteRun};
-use crate::{knobs, lab};
+use crate::lab::{self, knobs};
+use crate::model::growth::{Projection, STEPS_PER_DAY, Service, Shard, Watch};
+use crate::model::system::{DAY, Site, SiteRun};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
 use sim::Stream;

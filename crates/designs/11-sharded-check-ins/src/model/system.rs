@@ -2,7 +2,7 @@
 //!
 //! The network isn't modelled, so one node holds the whole site. The shards' sizes are precomputed in a [`Projection`].
 
-use crate::growth::{Choice, Key, Projection, Service};
+use crate::model::growth::{Choice, Key, Projection, Service};
 use design_kit::Simulation;
 use sim::parts::{Arrivals, place, ratio};
 use sim::{Cx, Dist, Health, Id, Latencies, Node, NodeView, Sim, Stream, Time, ms, secs};

@@ -1,10 +1,10 @@
 //! Step `attack`: find a customer and a load for which alerting on the mean is too late, even with hash sharding.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, on_day};
-use crate::growth::{Choice, Key, Projection, Service, Watch};
-use crate::system::Site;
-use crate::trial::pooled;
+use crate::lab::comparison::{Pair, on_day};
+use crate::model::growth::{Choice, Key, Projection, Service, Watch};
+use crate::model::system::Site;
+use crate::verdicts::trial::pooled;
 use design_kit::Comparison;
 use design_kit::attack::{
     AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_percentage, check_range, explain,

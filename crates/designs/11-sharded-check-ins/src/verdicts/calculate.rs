@@ -1,8 +1,8 @@
 //! Step `calculate`: checks the formulas for when to start a migration, and for what it moves and frees.
 
 use crate::FOLDER;
-use crate::growth::{Projection, Service};
-use crate::trial::without_migration;
+use crate::model::growth::{Projection, Service};
+use crate::verdicts::trial::without_migration;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 

@@ -1,11 +1,11 @@
 //! Step `choose`: a sharding scheme and an alert for each of three growing services.
 
-use crate::growth::Choice;
 use crate::lab::service_with;
-use crate::misconceptions;
-use crate::settings::SETTINGS;
-use crate::system::{Site, Totals};
-use crate::trial::{BRIEF, SMALL_SHOPS, SUCCESS_RATE};
+use crate::model::growth::Choice;
+use crate::model::system::{Site, Totals};
+use crate::verdicts::misconceptions;
+use crate::verdicts::settings::SETTINGS;
+use crate::verdicts::trial::{BRIEF, SMALL_SHOPS, SUCCESS_RATE};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 

@@ -1,8 +1,8 @@
 //! The misconceptions that a failed choose step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::comparison::on_day;
-use crate::growth::{Choice, Key, Projection, Service, Watch};
-use crate::trial::{
+use crate::lab::comparison::on_day;
+use crate::model::growth::{Choice, Key, Projection, Service, Watch};
+use crate::verdicts::trial::{
     Evidence, SHARDS_QUERIED, SUCCESS_RATE, THIRD_SHARD_DAYS, projection, shards_per_request, sizes_at_alert,
 };
 use design_kit::format::percentage;

@@ -1,7 +1,7 @@
 //! The settings of the choose step, and the alternatives that are tried when one of them may have caused a failure.
 
-use crate::growth::{Choice, Key, Watch};
-use crate::system::Totals;
+use crate::model::growth::{Choice, Key, Watch};
+use crate::model::system::Totals;
 use design_kit::trial::Setting;
 use judge::percent;
 

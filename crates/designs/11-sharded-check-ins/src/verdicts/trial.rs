@@ -1,10 +1,10 @@
 //! Runs and measures a learner's choice, and defines the objectives that tests can set limits on.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, on_day};
-use crate::growth::{Choice, Key, Projection, Service, Shard, Watch};
+use crate::lab::comparison::{Pair, on_day};
 use crate::lab::settings_for;
-use crate::system::{Site, SiteRun, Totals};
+use crate::model::growth::{Choice, Key, Projection, Service, Shard, Watch};
+use crate::model::system::{Site, SiteRun, Totals};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
 use design_kit::format::{distinct_from_limit, fraction, percentage};
@@ -37,7 +37,7 @@ pub fn pooled(site: &Site, runs: u64) -> Totals {
 
 impl Experiment for Totals {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 24;
     type System = Site;

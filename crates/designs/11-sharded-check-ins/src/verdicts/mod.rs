@@ -1,0 +1,9 @@
+//! The exercise's steps, and how their answers are run, judged and explained.
+
+pub mod attack;
+pub mod calculate;
+pub mod choose;
+mod misconceptions;
+pub mod predict;
+mod settings;
+pub mod trial;
