@@ -1,4 +1,4 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-pub use crate::duration::format_duration;
-pub use crate::system::journal::Entry;
+pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::duration::format_duration;

@@ -1,6 +1,6 @@
 //! Presents two runs on the same shoppers, for the lab and for replays.
 
-use crate::system::{FAULT_START, Fault, SLICE, Setup, ShopRun, Totals};
+use crate::model::system::{FAULT_START, Fault, SLICE, Setup, ShopRun, Totals};
 use design_kit::comparison::{Side, join_summaries, progress_until, results_table};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

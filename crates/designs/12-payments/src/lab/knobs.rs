@@ -1,6 +1,6 @@
 //! The lab's knobs.
 
-use crate::system::{Fault, Protocol};
+use crate::model::system::{Fault, Protocol};
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 
 /// A protocol that the lab can compare, together with its worker's policy.

@@ -1,14 +1,19 @@
 //! The lab, which compares two checkout protocols on the same shoppers.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS, Proposal};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Answer;
-use crate::rules::{AlwaysRetry, CheckFirst};
-use crate::system::{Protocol, Setup, ShopRun};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+
+use crate::model::policy::Answer;
+use crate::model::rules::{AlwaysRetry, CheckFirst};
+use crate::model::system::{Protocol, Setup, ShopRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes, NumberKnob};
+use knobs::{KNOBS, Proposal};
+use overview::{ANSWERS, OVERVIEW};
 use sim::Time;
 
 /// This design's lab.

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, Proposal};
-use crate::system::{Fault, Protocol};
+use crate::lab::knobs::{self, Proposal};
+use crate::model::system::{Fault, Protocol};
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const OUTAGE: &[(&str, &str)] = &[("fault", "outage")];

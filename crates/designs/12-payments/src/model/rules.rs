@@ -1,6 +1,6 @@
 //! The built-in worker policies.
 
-use crate::policy::{Action, Payment, Policy, SearchResult, hours};
+use crate::model::policy::{Action, Payment, Policy, SearchResult, hours};
 use sim::Time;
 
 /// Retries with the same key until the provider confirms the charge.

@@ -10,7 +10,7 @@ mod setup;
 mod shoppers;
 mod worker;
 
-use crate::policy::Answer;
+use crate::model::policy::Answer;
 use checkout::Checkout;
 use design_kit::Simulation;
 use journal::{Ending, Step};

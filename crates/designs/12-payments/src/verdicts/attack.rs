@@ -1,11 +1,11 @@
 //! Step `attack`: a network fault and a worker outage, shorter than the key retention, that charge orders twice.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, count};
-use crate::duration::format_duration;
-use crate::knobs::{FAULT_DURATION, KNOBS, Proposal, WORKER_DOWNTIME, WORKER_STOPS_AFTER};
+use crate::lab::comparison::{Pair, count};
+use crate::lab::knobs::{FAULT_DURATION, KNOBS, Proposal, WORKER_DOWNTIME, WORKER_STOPS_AFTER};
 use crate::lab::{setup_with, side};
-use crate::system::{Setup, Totals};
+use crate::model::system::{Setup, Totals};
+use crate::verdicts::duration::format_duration;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, explain};
 use design_kit::experiment::pool_runs;

@@ -1,9 +1,9 @@
 //! Checks a policy on made-up payments that are older, or have had more attempts, than the runs cover.
 
-use crate::duration::format_duration;
-use crate::policy::{Action, Answer, Payment, SearchResult, hours};
-use crate::system::{RESOLVE_WITHIN, TURN_INTERVAL};
-use crate::trial::example::story::{CHECKOUT, PROVIDER, WORKER, decide};
+use crate::model::policy::{Action, Answer, Payment, SearchResult, hours};
+use crate::model::system::{RESOLVE_WITHIN, TURN_INTERVAL};
+use crate::verdicts::duration::format_duration;
+use crate::verdicts::trial::example::story::{CHECKOUT, PROVIDER, WORKER, decide};
 use design_kit::example::{Draft, Event, Story};
 use design_kit::invariants::{Counterexample, Violation};
 use design_kit::units::mins;

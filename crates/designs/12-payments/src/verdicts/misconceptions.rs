@@ -1,7 +1,7 @@
 //! The misconceptions that a failed operate step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::comparison::count;
-use crate::trial::{DOUBLE_CHARGED, Evidence, MISMATCHED, REPEATED};
+use crate::lab::comparison::count;
+use crate::verdicts::trial::{DOUBLE_CHARGED, Evidence, MISMATCHED, REPEATED};
 use design_kit::trial::Misconception;
 
 pub(crate) static OPERATE: &[Misconception<Evidence>] = &[

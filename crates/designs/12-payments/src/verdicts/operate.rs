@@ -1,10 +1,11 @@
 //! Step `operate`: the scenarios that test a learner's policy.
 
+use crate::FOLDER;
 use crate::lab::setup_with;
-use crate::policy::Answer;
-use crate::system::Setup;
-use crate::trial::{DOUBLE_CHARGED, Measured};
-use crate::{FOLDER, invariants, misconceptions};
+use crate::model::policy::Answer;
+use crate::model::system::Setup;
+use crate::verdicts::trial::{DOUBLE_CHARGED, Measured};
+use crate::verdicts::{invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

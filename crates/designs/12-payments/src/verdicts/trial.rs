@@ -4,10 +4,10 @@ mod behaviour;
 pub(crate) mod example;
 
 use crate::FOLDER;
-use crate::comparison::{Pair, count};
-use crate::policy::Answer;
-use crate::rules::AlwaysRetry;
-use crate::system::{Setup, ShopRun, Totals};
+use crate::lab::comparison::{Pair, count};
+use crate::model::policy::Answer;
+use crate::model::rules::AlwaysRetry;
+use crate::model::system::{Setup, ShopRun, Totals};
 use design_kit::comparison::Side;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -41,7 +41,7 @@ impl Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 24;
     type System = Setup;

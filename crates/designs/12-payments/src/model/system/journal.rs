@@ -2,7 +2,7 @@
 
 use super::messages::Status;
 use super::records::Causes;
-use crate::policy::{Action, Payment};
+use crate::model::policy::{Action, Payment};
 use sim::Time;
 
 /// One step in the life of an order.

@@ -4,7 +4,7 @@ use super::journal::{self, Step};
 use super::messages::{Context, Message, Operation, Reply, SHOPPERS, Status, Timer};
 use super::records::{Order, SharedRecords};
 use super::setup::{Fault, RESOLVE_WITHIN, Setup, TURN_INTERVAL};
-use crate::policy::{Action, Answer, Payment, SearchResult};
+use crate::model::policy::{Action, Answer, Payment, SearchResult};
 use sim::{Id, Node, NodeView, Time};
 use std::collections::BTreeSet;
 

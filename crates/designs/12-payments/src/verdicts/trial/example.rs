@@ -2,9 +2,9 @@
 
 pub(crate) mod story;
 
-use crate::system::journal::{Ending, Entry, Step};
-use crate::system::{Causes, Status};
-use crate::trial::{DOUBLE_CHARGED, LOST_SALES, MISMATCHED, Measured, REPEATED};
+use crate::model::system::journal::{Ending, Entry, Step};
+use crate::model::system::{Causes, Status};
+use crate::verdicts::trial::{DOUBLE_CHARGED, LOST_SALES, MISMATCHED, Measured, REPEATED};
 use design_kit::example::{Draft, FailedRun};
 use judge::trial::Objective;
 use sim::Time;

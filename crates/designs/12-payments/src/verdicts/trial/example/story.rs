@@ -1,9 +1,9 @@
 //! Tells the story of one order, or of one shopper's orders.
 
 use super::{Harm, History};
-use crate::policy::{Action, Payment};
-use crate::system::journal::{Outcome, Step};
-use crate::system::{FAULT_START, Fault, RESOLVE_WITHIN, Setup, Status};
+use crate::model::policy::{Action, Payment};
+use crate::model::system::journal::{Outcome, Step};
+use crate::model::system::{FAULT_START, Fault, RESOLVE_WITHIN, Setup, Status};
 use design_kit::example::{Call, Event, Story, duration};
 use sim::Time;
 

@@ -1,0 +1,10 @@
+//! The exercise's steps, and how their answers are run, judged and explained.
+
+pub mod attack;
+pub mod calculate;
+pub(crate) mod duration;
+mod invariants;
+mod misconceptions;
+pub mod operate;
+pub mod predict;
+pub mod trial;
