@@ -1,48 +1,27 @@
 //! Design 13: a router in front of GPU replicas that serve a language model.
 //!
-//! | Module | Contents |
-//! |---|---|
-//! | [`setup`], [`system`] | The fleet's parameters, and the simulated router, engines and KV caches |
-//! | [`policy`], [`rules`] | The routing policy trait and the built-in policies |
-//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `probes`, `misconceptions`, `trial::example` | How the operate step measures an answer and explains a failure |
-//! | [`soak`], `incident` | The operate step's series of incidents |
-//! | `invariants` | The test of recovery from made-up incidents |
-//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `experiments` | The numbers in the text and in the ledger |
-//! | `sampling` | The runs that the essay's figures replay |
-//! | `internal` | Private items for the tests |
+//! Start with the [`Policy`] that routes a request. [`system`] simulates the router, the engines and their KV caches,
+//! for the fleet in [`setup`].
+//!
+//! Those are in `model/`. `lab/` runs the model for the [`lab`] and the book's numbers, and `verdicts/` judges the
+//! answers to each step, such as [`operate`]. Each folder imports only from those before it.
 
-pub mod attack;
-pub mod calculate;
-mod comparison;
-mod experiments;
-pub mod facts;
-mod incident;
 #[doc(hidden)]
 pub mod internal;
-mod invariants;
-mod knobs;
 pub mod lab;
-mod misconceptions;
-pub mod operate;
-mod overview;
-pub mod policy;
-pub mod predict;
-mod probes;
-pub mod rules;
-mod sampling;
-pub mod setup;
-pub mod soak;
-pub mod system;
-pub mod trial;
+mod model;
+mod verdicts;
 
 use design_kit::Design;
 
+pub use lab::facts;
+pub use model::{policy, rules, setup, system};
+pub use verdicts::{attack, calculate, operate, predict, soak, trial};
+
 // Everything that learners import.
-pub use attack::Attack;
 pub use judge::{Percent, at_least, at_most, percent};
-pub use policy::{Action, Answer, Policy, Replica};
+pub use model::policy::{Action, Answer, Policy, Replica};
+pub use verdicts::attack::Attack;
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "13-llm-serving";
@@ -53,6 +32,6 @@ pub static DESIGN: Design = Design {
     lab: &lab::LAB,
     facts: facts::all,
     answers: facts::answers,
-    experiments: experiments::ALL,
+    experiments: lab::experiments::ALL,
     figure: |_, _| None,
 };

@@ -1,8 +1,8 @@
 //! Presents two policies on the same workload, for the lab and for replays.
 
-use crate::policy::Answer;
-use crate::setup::Setup;
-use crate::system::{FleetRun, Outcomes, SLICE, Totals};
+use crate::model::policy::Answer;
+use crate::model::setup::Setup;
+use crate::model::system::{FleetRun, Outcomes, SLICE, Totals};
 use design_kit::comparison::{Side, join_summaries, progress_until, results_table};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

@@ -1,10 +1,10 @@
 //! Recomputes published results for the ledger.
 
-use crate::facts::{RUNS, capacity_of};
-use crate::policy::{Action, Policy, Replica};
-use crate::rules::Routing;
-use crate::setup::{Calibration, Setup};
-use crate::system::{FleetRun, Totals, simulate};
+use crate::lab::facts::{RUNS, capacity_of};
+use crate::model::policy::{Action, Policy, Replica};
+use crate::model::rules::Routing;
+use crate::model::setup::{Calibration, Setup};
+use crate::model::system::{FleetRun, Totals, simulate};
 use design_kit::lab::SEED;
 use models::{Input, Model, exactly, input, output};
 use sim::{Time, secs};

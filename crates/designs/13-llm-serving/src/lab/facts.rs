@@ -1,9 +1,9 @@
 //! The chapter's computed numbers, other than those that its pages read directly from a lab run.
 
 use crate::lab::LAB;
-use crate::rules::Routing;
-use crate::setup::{Calibration, SLO, Setup};
-use crate::system::FleetRun;
+use crate::model::rules::Routing;
+use crate::model::setup::{Calibration, SLO, Setup};
+use crate::model::system::FleetRun;
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 
 /// The runs at each rate. One is too few, because the capacity with hashing depends on which tenants collide.

@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::rules::{self, Placement, Routing};
-use crate::setup::Setup;
+use crate::model::rules::{self, Placement, Routing};
+use crate::model::setup::Setup;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, KnobValues, NumberKnob};
 use sim::secs;
 

@@ -1,12 +1,19 @@
 //! The lab, which compares two routing policies on the same requests.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Answer;
-use crate::setup::Setup;
+pub(crate) mod comparison;
+pub(crate) mod experiments;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::policy::Answer;
+use crate::model::setup::Setup;
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {

@@ -2,13 +2,12 @@
 
 mod placement;
 
-use crate::knobs;
-use crate::lab;
-use crate::policy::Action;
-use crate::rules::{Placement, Routing};
-use crate::setup::{QUESTION_TOKENS, RAMP_UP, Setup, TTFT_LIMIT};
-use crate::system::journal::Entry;
-use crate::system::{Contents, FleetRun};
+use crate::lab::{self, knobs};
+use crate::model::policy::Action;
+use crate::model::rules::{Placement, Routing};
+use crate::model::setup::{QUESTION_TOKENS, RAMP_UP, Setup, TTFT_LIMIT};
+use crate::model::system::journal::Entry;
+use crate::model::system::{Contents, FleetRun};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;

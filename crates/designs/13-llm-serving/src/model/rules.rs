@@ -1,6 +1,6 @@
 //! The built-in policies, which the lab runs and the checker compares answers with.
 
-use crate::policy::{Action, Policy, Replica};
+use crate::model::policy::{Action, Policy, Replica};
 use sim::Stream;
 
 /// The imbalance that the brief's cache-aware policy allows, in requests.

@@ -6,9 +6,9 @@ pub(crate) mod kv_cache;
 mod measure;
 mod nodes;
 
-use crate::policy::Answer;
-use crate::rules::Routing;
-use crate::setup::{Calibration, Setup};
+use crate::model::policy::Answer;
+use crate::model::rules::Routing;
+use crate::model::setup::{Calibration, Setup};
 use design_kit::Simulation;
 use measure::Recorder;
 use nodes::{Fleet, Machine, Role, Router, Server, node_of};

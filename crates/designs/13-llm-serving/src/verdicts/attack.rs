@@ -1,12 +1,12 @@
 //! Step `attack`: a mix of tenants that overloads cache-aware routing with no extra requests or tokens.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::knobs::{HOT_SHARE, KNOBS, REQUEST_RATE, TENANTS};
-use crate::policy::Answer;
-use crate::rules::Routing;
-use crate::setup::Setup;
-use crate::system::{Outcomes, simulate};
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{HOT_SHARE, KNOBS, REQUEST_RATE, TENANTS};
+use crate::model::policy::Answer;
+use crate::model::rules::Routing;
+use crate::model::setup::Setup;
+use crate::model::system::{Outcomes, simulate};
 use design_kit::Comparison;
 use design_kit::attack::{
     AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_percentage, check_range, explain,

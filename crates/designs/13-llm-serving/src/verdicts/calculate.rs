@@ -1,7 +1,7 @@
 //! Step `calculate`: three formulas that lead from memory to cost, checked against worked examples.
 
 use crate::FOLDER;
-use crate::setup::{CONTEXT_READ, OUTPUT_TOKENS, REPLICA_PRICE, Setup, WEIGHTS_READ};
+use crate::model::setup::{CONTEXT_READ, OUTPUT_TOKENS, REPLICA_PRICE, Setup, WEIGHTS_READ};
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use figures::number;
 

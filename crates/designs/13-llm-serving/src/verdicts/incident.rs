@@ -1,7 +1,7 @@
 //! The incidents of the soak test, which cover the range of each thing that can go wrong in the brief.
 
-use crate::knobs;
-use crate::setup::Setup;
+use crate::lab::knobs;
+use crate::model::setup::Setup;
 use figures::number;
 use sim::secs;
 

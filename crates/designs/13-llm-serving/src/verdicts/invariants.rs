@@ -3,11 +3,11 @@
 //! The other scenarios measure misses and early rejections only after one crash of one size, and the soak test's hot
 //! tenant is always the same one.
 
-use crate::incident::BASE_RATE;
-use crate::policy::{Action, Answer, Policy, Replica};
-use crate::setup::{SLO, Setup};
-use crate::soak::Shared;
-use crate::system::{FleetRun, Totals};
+use crate::model::policy::{Action, Answer, Policy, Replica};
+use crate::model::setup::{SLO, Setup};
+use crate::model::system::{FleetRun, Totals};
+use crate::verdicts::incident::BASE_RATE;
+use crate::verdicts::soak::Shared;
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, fraction};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};

@@ -1,7 +1,7 @@
 //! The misconceptions that a failed operate step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::trial::cause::Cause;
-use crate::trial::{Evidence, behaviour, signatures};
+use crate::verdicts::trial::cause::Cause;
+use crate::verdicts::trial::{Evidence, behaviour, signatures};
 use design_kit::format::fraction;
 use design_kit::trial::Misconception;
 

@@ -1,12 +1,12 @@
 //! Step `operate`: the scenarios that test a learner's policy.
 
-use crate::incident::Capacity;
-use crate::invariants::first_violation;
-use crate::knobs::{self, KNOBS};
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::soak;
-use crate::trial::{Measured, ON_TIME};
+use crate::lab::knobs::{self, KNOBS};
+use crate::model::policy::Answer;
+use crate::verdicts::incident::Capacity;
+use crate::verdicts::invariants::first_violation;
+use crate::verdicts::misconceptions;
+use crate::verdicts::soak;
+use crate::verdicts::trial::{Measured, ON_TIME};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

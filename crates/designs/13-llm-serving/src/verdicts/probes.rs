@@ -1,6 +1,6 @@
 //! Calls an answer with made-up replicas, to tell similar mistakes apart.
 
-use crate::policy::{Action, Answer, Replica};
+use crate::model::policy::{Action, Answer, Replica};
 
 #[derive(Clone, Copy, Debug, Default)]
 pub(crate) struct Probes {

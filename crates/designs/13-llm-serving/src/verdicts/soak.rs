@@ -4,14 +4,14 @@
 //! at that size, or only the first time.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::incident::{Capacity, INCIDENTS};
-use crate::policy::{Action, Answer, Policy, Replica};
-use crate::rules::Routing;
-use crate::system::journal::Entry;
-use crate::system::{Decisions, FleetRun, Outcomes, simulate};
-use crate::trial::cause::{Behaviour, Cause};
-use crate::trial::{example, misrouted};
+use crate::lab::comparison::Pair;
+use crate::model::policy::{Action, Answer, Policy, Replica};
+use crate::model::rules::Routing;
+use crate::model::system::journal::Entry;
+use crate::model::system::{Decisions, FleetRun, Outcomes, simulate};
+use crate::verdicts::incident::{Capacity, INCIDENTS};
+use crate::verdicts::trial::cause::{Behaviour, Cause};
+use crate::verdicts::trial::{example, misrouted};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Evidence, Experiment, ScenarioSpec};
@@ -138,7 +138,7 @@ impl Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 4;
     const MAX_RUNS: u64 = 8;
     /// Every run has all the incidents. This selects the kind whose worst one a verdict or a replay shows.

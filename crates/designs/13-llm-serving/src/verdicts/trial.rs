@@ -5,12 +5,12 @@ pub(crate) mod example;
 pub(crate) mod signatures;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::policy::Answer;
-use crate::probes::Probes;
-use crate::rules::Routing;
-use crate::setup::Setup;
-use crate::system::{FleetRun, Outcomes, SLICE, Totals};
+use crate::lab::comparison::Pair;
+use crate::model::policy::Answer;
+use crate::model::rules::Routing;
+use crate::model::setup::Setup;
+use crate::model::system::{FleetRun, Outcomes, SLICE, Totals};
+use crate::verdicts::probes::Probes;
 use cause::{Behaviour, Cause};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -59,7 +59,7 @@ pub(crate) fn varied(mut setup: Setup, seed: u64) -> Setup {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 4;
     const MAX_RUNS: u64 = 32;
     type System = Setup;

@@ -2,8 +2,8 @@
 
 use super::journal::Entry;
 use super::kv_cache::KvCache;
-use crate::policy::Replica;
-use crate::setup::{CONTEXT_READ, QUESTION_TOKENS, Setup};
+use crate::model::policy::Replica;
+use crate::model::setup::{CONTEXT_READ, QUESTION_TOKENS, Setup};
 use design_kit::journal;
 use sim::Time;
 use std::collections::VecDeque;

@@ -1,6 +1,6 @@
 //! What the fleet records, for the example of a failure and for samples.
 
-use crate::policy::{Action, Replica};
+use crate::model::policy::{Action, Replica};
 use sim::Time;
 
 /// One event in a recorded run.

@@ -2,9 +2,9 @@
 
 use super::engine::{Request, Running};
 use super::journal::Entry;
-use crate::policy::Replica;
-use crate::rules::has_headroom;
-use crate::setup::{Setup, TTFT_LIMIT};
+use crate::model::policy::Replica;
+use crate::model::rules::has_headroom;
+use crate::model::setup::{Setup, TTFT_LIMIT};
 use design_kit::journal;
 use sim::parts::ratio;
 use sim::{Latencies, Time, secs};

@@ -3,8 +3,8 @@
 use super::engine::{Engine, Request, Steps};
 use super::journal::Entry;
 use super::measure::{Outcomes, Recorder};
-use crate::policy::{Action, Answer, Replica};
-use crate::setup::{OUTPUT_TOKENS, Setup};
+use crate::model::policy::{Action, Answer, Replica};
+use crate::model::setup::{OUTPUT_TOKENS, Setup};
 use design_kit::journal;
 use sim::parts::Arrivals;
 use sim::{Cx, Id, Node, NodeView, Time, TimerId};

@@ -1,7 +1,7 @@
 //! Finds the kinds of decision that cost a policy requests. A verdict describes them, and its example quotes one.
 
-use crate::setup::{QUESTION_TOKENS, Setup};
-use crate::system::{Decisions, Outcomes};
+use crate::model::setup::{QUESTION_TOKENS, Setup};
+use crate::model::system::{Decisions, Outcomes};
 use design_kit::format::{fraction, list};
 use sim::parts::ratio;
 

@@ -5,11 +5,11 @@ mod choice;
 mod moments;
 mod requests;
 
-use crate::incident::INCIDENTS;
-use crate::setup::Setup;
-use crate::trial::cause::Cause;
-use crate::trial::signatures::cause_of;
-use crate::trial::{EARLY_REJECTIONS, LATE, MISS_RATE, Measured, STARVED_TENANTS, varied};
+use crate::model::setup::Setup;
+use crate::verdicts::incident::INCIDENTS;
+use crate::verdicts::trial::cause::Cause;
+use crate::verdicts::trial::signatures::cause_of;
+use crate::verdicts::trial::{EARLY_REJECTIONS, LATE, MISS_RATE, Measured, STARVED_TENANTS, varied};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::Experiment;
 use design_kit::format::fraction;

@@ -2,9 +2,9 @@
 
 use super::requests::{Request, Test, hit_rate, mean, share};
 use super::{Run, Symptom};
-use crate::setup::Setup;
-use crate::system::SLICE;
-use crate::trial::cause::Cause;
+use crate::model::setup::Setup;
+use crate::model::system::SLICE;
+use crate::verdicts::trial::cause::Cause;
 use design_kit::timeline::windows;
 use figures::{About, TimeSeries};
 use sim::Time;

@@ -2,9 +2,9 @@
 
 use super::requests::{Request, Test};
 use super::{Run, Symptom};
-use crate::policy::{Action, Policy, Replica};
-use crate::rules::{Routing, has_headroom};
-use crate::trial::cause::Cause;
+use crate::model::policy::{Action, Policy, Replica};
+use crate::model::rules::{Routing, has_headroom};
+use crate::verdicts::trial::cause::Cause;
 
 /// A typical decision of the kind that caused the failure.
 pub(super) fn of(run: &Run) -> Option<&Request> {

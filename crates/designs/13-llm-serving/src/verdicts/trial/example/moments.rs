@@ -2,9 +2,9 @@
 
 use super::requests::{Request, Test, hit_rate, mean, share};
 use super::{Run, Symptom};
-use crate::policy::Replica;
-use crate::setup::{QUESTION_TOKENS, RAMP_UP, Setup, TTFT_LIMIT};
-use crate::trial::cause::Cause;
+use crate::model::policy::Replica;
+use crate::model::setup::{QUESTION_TOKENS, RAMP_UP, Setup, TTFT_LIMIT};
+use crate::verdicts::trial::cause::Cause;
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::{counted, fraction, grouped};
 use sim::{Time, secs};

@@ -1,8 +1,8 @@
 //! Reads every request's routing and outcome from the journal.
 
-use crate::policy::{Action, Replica};
-use crate::setup::TTFT_LIMIT;
-use crate::system::journal::Entry;
+use crate::model::policy::{Action, Replica};
+use crate::model::setup::TTFT_LIMIT;
+use crate::model::system::journal::Entry;
 use design_kit::example::FailedRun;
 use design_kit::experiment::Experiment;
 use sim::Time;

@@ -1,0 +1,6 @@
+//! The simulated system. It uses nothing else in this crate.
+
+pub mod policy;
+pub mod rules;
+pub mod setup;
+pub mod system;

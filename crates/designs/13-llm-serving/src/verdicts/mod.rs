@@ -1,0 +1,12 @@
+//! The exercise's steps, and how their answers are run, judged and explained.
+
+pub mod attack;
+pub mod calculate;
+pub(crate) mod incident;
+mod invariants;
+mod misconceptions;
+pub mod operate;
+pub mod predict;
+mod probes;
+pub mod soak;
+pub mod trial;
