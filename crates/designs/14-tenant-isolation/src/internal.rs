@@ -1,14 +1,14 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::knobs::KNOBS;
-use crate::system::{Outcomes, System, Totals};
+use crate::lab::knobs::KNOBS;
+use crate::model::system::{Outcomes, System, Totals};
 use sim::Time;
 
-pub use crate::incident::Incident;
-pub use crate::rules::Rules;
-pub use crate::sampling::sample;
-pub use crate::system::journal::{Entry, Routing, Start};
-pub use crate::trial::example::tally::Tally;
+pub use crate::lab::sampling::sample;
+pub use crate::model::rules::Rules;
+pub use crate::model::system::journal::{Entry, Routing, Start};
+pub use crate::verdicts::incident::Incident;
+pub use crate::verdicts::trial::example::tally::Tally;
 
 /// The system for lab settings such as `fault=flood count=3`.
 pub fn system_with(settings: &str) -> System {
@@ -32,10 +32,10 @@ pub fn arrived(outcomes: &Outcomes) -> u64 {
 
 /// The utilisation at which losing `down` workers saturates the rest.
 pub fn max_utilisation(workers: u32, size: u32, down: u32) -> f64 {
-    crate::formulas::max_utilisation(workers, size, down)
+    crate::model::formulas::max_utilisation(workers, size, down)
 }
 
 /// The probability that `tenants` random shards together cover every worker of another shard.
 pub fn covered(workers: u32, size: u32, tenants: u32) -> f64 {
-    crate::formulas::covered(workers, size, tenants)
+    crate::model::formulas::covered(workers, size, tenants)
 }

@@ -1,52 +1,29 @@
 //! Design 14: tenants that share a fleet of workers, and one that misbehaves.
 //!
-//! | Module | Contents |
-//! |---|---|
-//! | [`system`], [`layout`] | The simulated router and workers, and how tenants are assigned to them |
-//! | [`policy`], `rules` | The router's policy interface, and the built-in policies |
-//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `misconceptions`, `trial::example` | How the operate step measures an answer and explains a failure |
-//! | [`soak`], `incident` | The operate step's series of incidents |
-//! | `invariants`, `limits` | The test on made-up traffic, and the limits that feedback finds in a policy |
-//! | `uptime` | The clock of a router that has been running for days |
-//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`formulas`], [`facts`] | Closed forms, and the numbers in the text |
-//! | `sampling` | The runs that the essay's figures replay |
-//! | `internal` | Private items for the tests |
+//! Start with the router's [`Policy`], and the [`layout`] that assigns tenants to workers. [`system`] simulates the
+//! router and the workers.
+//!
+//! Those are in `model/`. `lab/` runs the model for the [`lab`] and the book's numbers, and `verdicts/` judges the
+//! answers to each step, such as [`operate`]. Each folder imports only from those before it.
 
-pub mod attack;
-pub mod calculate;
-mod comparison;
-pub mod facts;
-pub mod formulas;
-mod incident;
 #[doc(hidden)]
 pub mod internal;
-mod invariants;
-mod knobs;
 pub mod lab;
-pub mod layout;
-mod limits;
-mod misconceptions;
-pub mod operate;
-mod overview;
-pub mod policy;
-pub mod predict;
-mod rules;
-mod sampling;
-pub mod soak;
-pub mod system;
-pub mod trial;
-mod uptime;
+mod model;
+mod verdicts;
 
 use design_kit::Design;
 
+pub use lab::facts;
+pub use model::{formulas, layout, policy, system};
+pub use verdicts::{attack, calculate, operate, predict, soak, trial};
+
 // Everything that learners import.
-pub use attack::Attack;
-pub use formulas::combinations;
 pub use judge::{Percent, at_least, at_most, percent};
-pub use policy::{Answer, Policy, Request, Route, TENANT_IDS, Worker};
+pub use model::formulas::combinations;
+pub use model::policy::{Answer, Policy, Request, Route, TENANT_IDS, Worker};
 pub use sim::{Time, ms, secs};
+pub use verdicts::attack::Attack;
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "14-tenant-isolation";
@@ -57,6 +34,6 @@ pub static DESIGN: Design = Design {
     lab: &lab::LAB,
     facts: facts::all,
     answers: facts::answers,
-    experiments: &[facts::OVERLAP, facts::COVERED],
+    experiments: &[lab::facts::OVERLAP, lab::facts::COVERED],
     figure: |_, _| None,
 };

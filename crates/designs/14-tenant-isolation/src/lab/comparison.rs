@@ -1,6 +1,6 @@
 //! Presents two runs on the same requests, for the lab and for replays.
 
-use crate::system::{SystemRun, TIMEOUT, Totals};
+use crate::model::system::{SystemRun, TIMEOUT, Totals};
 use design_kit::comparison::{Side, join_summaries, progress_until, results_table};
 use design_kit::format::percentage;
 use design_kit::lab::{Chart, Column, Fact, Table, View};
@@ -83,7 +83,7 @@ impl Pair {
         let (start, end) = self.sides[0].run.period;
         let about = About::new("lab-14-success", "Success rate over time", summary);
         let mut figure = TimeSeries::new(about, "success rate", "%").range(0.0, 100.0);
-        if self.sides[0].run.fault != crate::system::Fault::None {
+        if self.sides[0].run.fault != crate::model::system::Fault::None {
             figure = figure.shade(start.as_secs(), end.as_secs(), "measured period");
         }
         for (side, totals) in self.sides.iter().zip(totals) {

@@ -1,8 +1,8 @@
 //! The numbers that the design's pages quote by key, and the published results that the ledger recomputes.
 
-use crate::formulas::{combinations, covered, max_utilisation, overlap};
 use crate::lab::LAB;
-use crate::system::TENANTS;
+use crate::model::formulas::{combinations, covered, max_utilisation, overlap};
+use crate::model::system::TENANTS;
 use design_kit::lab::{Fact, worksheet_answers};
 use models::{Input, Model, exactly, input, output};
 

@@ -1,8 +1,8 @@
 //! The lab's knobs.
 
-use crate::layout::Layout;
-use crate::rules::{Admission, Rules};
-use crate::system::Fault;
+use crate::model::layout::Layout;
+use crate::model::rules::{Admission, Rules};
+use crate::model::system::Fault;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 
 const LAYOUTS: &[ChoiceOption<Layout>] = &[

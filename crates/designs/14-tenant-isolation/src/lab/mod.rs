@@ -1,13 +1,19 @@
 //! The lab, which runs two layouts on the same requests.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::rules::Rules;
-use crate::system::{System, SystemRun};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::rules::Rules;
+use crate::model::system::{System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::comparison::Side;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
 use sim::secs;
 
 /// This design's lab.

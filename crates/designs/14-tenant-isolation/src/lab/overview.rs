@@ -1,8 +1,8 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs;
-use crate::rules::Admission;
-use crate::system::Fault;
+use crate::lab::knobs;
+use crate::model::rules::Admission;
+use crate::model::system::Fault;
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const STEADY: &[(&str, &str)] = &[("fault", "none")];

@@ -1,9 +1,9 @@
 //! Samples three tenants, the workers' queues and the load that fails over, for the essay's system figures.
 
 use crate::lab;
-use crate::layout::{Layout, Shard, WORKERS};
-use crate::system::journal::{Entry, Routing};
-use crate::system::{Fault, SERVICE_TIME, SystemRun, TENANTS, TIMEOUT};
+use crate::model::layout::{Layout, Shard, WORKERS};
+use crate::model::system::journal::{Entry, Routing};
+use crate::model::system::{Fault, SERVICE_TIME, SystemRun, TENANTS, TIMEOUT};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;

@@ -1,6 +1,6 @@
 //! The built-in routing policies.
 
-use crate::policy::{Answer, Policy, Request, Route, TENANT_IDS};
+use crate::model::policy::{Answer, Policy, Request, Route, TENANT_IDS};
 use sim::{Time, secs};
 
 /// Which limits the router enforces.

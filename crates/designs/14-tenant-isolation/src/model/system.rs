@@ -6,8 +6,8 @@ mod router;
 mod server;
 mod totals;
 
-use crate::layout::WORKERS;
-use crate::policy::Answer;
+use crate::model::layout::WORKERS;
+use crate::model::policy::Answer;
 use config::Plan;
 use design_kit::Simulation;
 use router::Router;

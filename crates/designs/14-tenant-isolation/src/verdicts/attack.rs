@@ -1,12 +1,12 @@
 //! Step `attack`: an incident in which shuffle shards do worse than fixed shards, despite a cap on utilisation.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::knobs::{COUNT, KNOBS, LAYOUT, UTILISATION};
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{COUNT, KNOBS, LAYOUT, UTILISATION};
 use crate::lab::system_with;
-use crate::layout::Layout;
-use crate::rules::{Admission, Rules};
-use crate::system::{System, SystemRun, Totals};
+use crate::model::layout::Layout;
+use crate::model::rules::{Admission, Rules};
+use crate::model::system::{System, SystemRun, Totals};
 use design_kit::Comparison;
 use design_kit::attack::{
     AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_percentage, check_range, explain,

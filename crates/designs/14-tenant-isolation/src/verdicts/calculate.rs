@@ -1,6 +1,7 @@
 //! Step `calculate`: checks the formulas for the impact of crashed workers on shuffle shards.
 
-use crate::{FOLDER, formulas};
+use crate::FOLDER;
+use crate::model::formulas;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::Percent;
 use models::balancing::shards_hit;

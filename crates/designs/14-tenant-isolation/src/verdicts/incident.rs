@@ -1,9 +1,9 @@
 //! The incidents of the soak test, which cover the range of each thing that can go wrong in the brief.
 
-use crate::formulas::overlap;
 use crate::lab::system_with;
-use crate::layout::WORKERS;
-use crate::system::{Fault, System};
+use crate::model::formulas::overlap;
+use crate::model::layout::WORKERS;
+use crate::model::system::{Fault, System};
 use figures::number;
 
 /// The brief's utilisations at night, for most of the day and at the peak, in percent.

@@ -6,8 +6,8 @@ mod rules;
 mod shard;
 mod story;
 
-use crate::policy::{Answer, TENANT_IDS};
-use crate::system::POISON_RATE;
+use crate::model::policy::{Answer, TENANT_IDS};
+use crate::model::system::POISON_RATE;
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use shard::{Shard, Traffic};
 use sim::{Time, secs};

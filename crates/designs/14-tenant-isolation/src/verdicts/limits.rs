@@ -1,6 +1,6 @@
 //! Finds a policy's per-tenant limits by calling it with made-up requests, so that feedback can refer to them.
 
-use crate::policy::{Answer, Request, Route, Worker};
+use crate::model::policy::{Answer, Request, Route, Worker};
 use sim::secs;
 
 /// The rate of the made-up flood, in requests per second.

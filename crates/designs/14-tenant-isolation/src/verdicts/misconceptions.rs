@@ -1,7 +1,7 @@
 //! The misconceptions that a failed operate step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::system::Fault;
-use crate::trial::{Evidence, NEW_TENANT_GOODPUT, NEW_TENANT_SUCCESS_RATE, SUCCESS_RATE};
+use crate::model::system::Fault;
+use crate::verdicts::trial::{Evidence, NEW_TENANT_GOODPUT, NEW_TENANT_SUCCESS_RATE, SUCCESS_RATE};
 use design_kit::format::percentage;
 use design_kit::trial::Misconception;
 

@@ -1,11 +1,11 @@
 //! Step `operate`: the scenarios that test a learner's policy. All of them use shuffle shards.
 
-use crate::invariants::first_violation;
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::soak;
-use crate::trial::{Measured, SUCCESS_RATE};
+use crate::model::policy::Answer;
+use crate::verdicts::invariants::first_violation;
+use crate::verdicts::misconceptions;
+use crate::verdicts::soak;
+use crate::verdicts::trial::{Measured, SUCCESS_RATE};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

@@ -4,14 +4,14 @@
 //! at that size, or only the first time, or that it never forgives a tenant.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::incident::Incident;
-use crate::policy::Answer;
-use crate::rules::Rules;
-use crate::system::{DEGRADED_PERCENT, Fault, SystemRun, Totals};
-use crate::trial::example::{self, Symptom};
-use crate::trial::{self, feedback, left_healthy_shard};
-use crate::uptime::LongRunning;
+use crate::lab::comparison::Pair;
+use crate::model::policy::Answer;
+use crate::model::rules::Rules;
+use crate::model::system::{DEGRADED_PERCENT, Fault, SystemRun, Totals};
+use crate::verdicts::incident::Incident;
+use crate::verdicts::trial::example::{self, Symptom};
+use crate::verdicts::trial::{self, feedback, left_healthy_shard};
+use crate::verdicts::uptime::LongRunning;
 use design_kit::comparison::Side;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -148,7 +148,7 @@ impl Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 6;
     /// Selects the incident that a verdict or a replay shows. It has no effect on a run.

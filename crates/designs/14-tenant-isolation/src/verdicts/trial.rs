@@ -4,12 +4,12 @@ pub(crate) mod example;
 pub(crate) mod feedback;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::limits::TenantLimits;
-use crate::policy::Answer;
-use crate::rules::Rules;
-use crate::system::{Fault, System, SystemRun, Totals};
-use crate::uptime::aged;
+use crate::lab::comparison::Pair;
+use crate::model::policy::Answer;
+use crate::model::rules::Rules;
+use crate::model::system::{Fault, System, SystemRun, Totals};
+use crate::verdicts::limits::TenantLimits;
+use crate::verdicts::uptime::aged;
 use design_kit::comparison::Side;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -63,7 +63,7 @@ fn varied(mut system: System, seed: u64) -> System {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 3;
     const MAX_RUNS: u64 = 12;
     type System = System;

@@ -1,7 +1,7 @@
 //! Ages a policy before a run, so that state such as a token bucket has had time to fill.
 
-use crate::policy::{Answer, Policy, Request, Route, Worker};
-use crate::system::journal::Entry;
+use crate::model::policy::{Answer, Policy, Request, Route, Worker};
+use crate::model::system::journal::Entry;
 use design_kit::journal;
 use sim::{Stream, Time, secs};
 use std::cell::RefCell;

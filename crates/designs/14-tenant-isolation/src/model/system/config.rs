@@ -1,7 +1,7 @@
 //! The service's settings, and the choices that each seed makes within them.
 
-use crate::layout::{Layout, Shard, WORKERS};
-use crate::policy::TENANT_IDS;
+use crate::model::layout::{Layout, Shard, WORKERS};
+use crate::model::policy::TENANT_IDS;
 use sim::{Stream, Time, ms, secs};
 
 /// The number of regular tenants. It divides evenly among the shards of every layout.

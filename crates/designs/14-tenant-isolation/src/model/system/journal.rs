@@ -1,7 +1,7 @@
 //! What the router records for the example of a failure and for samples.
 
-use crate::layout::Shard;
-use crate::policy::{Request, Route};
+use crate::model::layout::Shard;
+use crate::model::policy::{Request, Route};
 use sim::Time;
 use std::ops::Range;
 

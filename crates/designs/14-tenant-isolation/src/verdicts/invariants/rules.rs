@@ -5,8 +5,8 @@
 use super::shard::{Decision, REGULAR_INTERVAL, SAMPLE_INTERVAL, Shard, bystander};
 use super::story::{Failure, Scene};
 use super::{Case, Kind, MAX_PENALTY};
-use crate::policy::{Answer, Route};
-use crate::system::SERVICE_TIME;
+use crate::model::policy::{Answer, Route};
+use crate::model::system::SERVICE_TIME;
 use design_kit::example::duration;
 use design_kit::invariants::Counterexample;
 use sim::{Stream, Time, secs};

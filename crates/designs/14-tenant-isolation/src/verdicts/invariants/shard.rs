@@ -1,7 +1,7 @@
 //! One shard, whose queues hold what the policy has admitted. It costs far fewer calls than the whole fleet.
 
-use crate::policy::{Answer, Request, Route, TENANT_IDS, Worker};
-use crate::system::{SERVICE_TIME, TIMEOUT};
+use crate::model::policy::{Answer, Request, Route, TENANT_IDS, Worker};
+use crate::model::system::{SERVICE_TIME, TIMEOUT};
 use sim::{Stream, Time, ms, ns, secs};
 use std::collections::VecDeque;
 

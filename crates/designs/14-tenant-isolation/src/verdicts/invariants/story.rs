@@ -2,8 +2,8 @@
 
 use super::shard::Decision;
 use super::{Case, DAY, History, Incident, Kind};
-use crate::policy::{Request, Route};
-use crate::trial::example::story::worker_fields;
+use crate::model::policy::{Request, Route};
+use crate::verdicts::trial::example::story::worker_fields;
 use design_kit::example::{Call, Draft, Event, Story, duration};
 use design_kit::format::counted;
 use design_kit::invariants::{Counterexample, Violation};

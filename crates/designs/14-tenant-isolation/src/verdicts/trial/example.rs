@@ -6,10 +6,10 @@ mod moments;
 pub(crate) mod story;
 pub(crate) mod tally;
 
-use crate::incident::Incident;
-use crate::system::journal::{Entry, Routing};
-use crate::system::{Fault, SLO_PERCENT, STARVED_PERCENT, System, TENANTS, TIMEOUT};
-use crate::trial::{
+use crate::model::system::journal::{Entry, Routing};
+use crate::model::system::{Fault, SLO_PERCENT, STARVED_PERCENT, System, TENANTS, TIMEOUT};
+use crate::verdicts::incident::Incident;
+use crate::verdicts::trial::{
     self, CRASHED_WORKERS, MISSING_SLO, NEW_TENANT_GOODPUT, NEW_TENANT_SUCCESS_RATE, P99_LATENCY, STARVED_TENANTS,
 };
 use design_kit::example::{Draft, FailedRun};

@@ -1,8 +1,8 @@
 //! Says what a failing policy did.
 
 use super::{Evidence, NEW_TENANT_GOODPUT, NEW_TENANT_SUCCESS_RATE, P99_LATENCY};
-use crate::limits::TenantLimits;
-use crate::system::{Fault, System, Totals};
+use crate::model::system::{Fault, System, Totals};
+use crate::verdicts::limits::TenantLimits;
 use design_kit::format::{list, percentage};
 use design_kit::trial::Objective;
 use judge::Percent;

@@ -3,7 +3,7 @@
 use super::load::Load;
 use super::tally::{Counts, Fate};
 use super::{Case, Run, Symptom, name_workers};
-use crate::system::{Fault, SERVICE_TIME, TIMEOUT};
+use crate::model::system::{Fault, SERVICE_TIME, TIMEOUT};
 use figures::{About, TimeSeries};
 use std::ops::Range;
 

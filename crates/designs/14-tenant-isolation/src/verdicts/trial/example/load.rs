@@ -1,8 +1,8 @@
 //! Measures who used each worker, as the arriving requests saw it.
 
-use crate::layout::WORKERS;
-use crate::system::TENANTS;
-use crate::system::journal::Routing;
+use crate::model::layout::WORKERS;
+use crate::model::system::TENANTS;
+use crate::model::system::journal::Routing;
 use sim::parts::{ratio, slice_at};
 use sim::secs;
 use std::ops::Range;

@@ -3,10 +3,10 @@
 use super::story::{beginning, call, clock, damage};
 use super::tally::{Arrival, Fate, shortest_queue};
 use super::{Case, Run, name_workers};
-use crate::incident::Incident;
-use crate::policy::{Route, Worker};
-use crate::system::journal::Routing;
-use crate::system::{Fault, SERVICE_TIME, TENANTS, TIMEOUT};
+use crate::model::policy::{Route, Worker};
+use crate::model::system::journal::Routing;
+use crate::model::system::{Fault, SERVICE_TIME, TENANTS, TIMEOUT};
+use crate::verdicts::incident::Incident;
 use design_kit::example::{Event, Story, duration};
 use design_kit::format::{counted, fraction, grouped, list};
 use sim::Time;

@@ -1,11 +1,11 @@
 //! Tells how poison spread, and words the events that every example shares.
 
 use super::{Run, Symptom};
-use crate::layout::WORKERS;
-use crate::policy::Worker;
-use crate::system::journal::Routing;
-use crate::system::{Fault, TENANTS};
-use crate::uptime::DAY_SECONDS;
+use crate::model::layout::WORKERS;
+use crate::model::policy::Worker;
+use crate::model::system::journal::Routing;
+use crate::model::system::{Fault, TENANTS};
+use crate::verdicts::uptime::DAY_SECONDS;
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::{list, percentage_near_limit};
 use figures::number;

@@ -1,10 +1,10 @@
 //! Follows every request of a run to its fate, and keeps only counts and a few samples.
 
 use super::load::Loads;
-use crate::layout::WORKERS;
-use crate::policy::Route;
-use crate::system::journal::{Entry, Routing, Start};
-use crate::system::{TENANTS, TIMEOUT};
+use crate::model::layout::WORKERS;
+use crate::model::policy::Route;
+use crate::model::system::journal::{Entry, Routing, Start};
+use crate::model::system::{TENANTS, TIMEOUT};
 use sim::parts::{place, slice_at};
 use sim::{Latencies, Time, secs};
 use std::collections::VecDeque;

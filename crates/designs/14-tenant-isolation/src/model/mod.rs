@@ -1,0 +1,7 @@
+//! The simulated system. It uses nothing else in this crate.
+
+pub mod formulas;
+pub mod layout;
+pub mod policy;
+pub(crate) mod rules;
+pub mod system;
