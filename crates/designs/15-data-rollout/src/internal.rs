@@ -1,16 +1,17 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::rules::AlwaysAdvance;
-use crate::system::{EVERY_REQUEST, Fleet, Outcome, System};
-use crate::trial::pooled;
-use crate::{attack, facts, lab};
+use crate::lab::{self, facts};
+use crate::model::rules::AlwaysAdvance;
+use crate::model::system::{EVERY_REQUEST, Fleet, Outcome, System};
+use crate::verdicts::attack;
+use crate::verdicts::trial::pooled;
 use sim::Time;
 
-pub use crate::recording::record;
-pub use crate::sampling::sample;
-pub use crate::system::journal::Entry;
-pub use crate::system::sampling::{errors, poisson};
-pub use crate::trial::example::story::shown_checks;
+pub use crate::lab::recording::record;
+pub use crate::lab::sampling::sample;
+pub use crate::model::system::journal::Entry;
+pub use crate::model::system::sampling::{errors, poisson};
+pub use crate::verdicts::trial::example::story::shown_checks;
 
 /// In the attack step, a plan lets a fault through if it causes at least this much harm.
 pub const MIN_HARM: f64 = attack::MIN_HARM;

@@ -1,47 +1,29 @@
 //! Design 15: rolling out a data change to a fleet, and the policy that controls the rollout.
 //!
-//! | Module | Contents |
-//! |---|---|
-//! | [`system`] | The simulated fleet, stages, faults, kill switch and store |
-//! | [`policy`], [`rules`] | The rollout policy interface, and the built-in plans |
-//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `probes`, `misconceptions`, `trial::feedback`, `trial::example` | How an answer is measured, and how a failure is explained |
-//! | `invariants` | The made-up rollouts, and the rules that they are judged by |
-//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `recording`, `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `internal` | Private items for the tests |
+//! Start with the [`Policy`] that controls a rollout. [`system`] simulates the fleet, its faults and the kill switch.
+//!
+//! Those are in `model/`. `lab/` runs the model for the [`lab`] and the book's numbers, and `verdicts/` judges the
+//! answers to each step, such as [`operate`]. Each folder imports only from those before it.
 
-pub mod attack;
-pub mod calculate;
-mod comparison;
-pub mod facts;
 #[doc(hidden)]
 pub mod internal;
-mod invariants;
-mod knobs;
 pub mod lab;
-mod misconceptions;
-pub mod operate;
-mod overview;
-pub mod policy;
-pub mod predict;
-mod probes;
-mod recording;
-pub mod rules;
-mod sampling;
-mod scenarios;
-pub mod system;
-pub mod trial;
+mod model;
+mod verdicts;
 
 use design_kit::Design;
 
+pub use lab::facts;
+pub use model::{policy, rules, system};
+pub use verdicts::{attack, calculate, operate, predict, trial};
+
 // Everything that learners import.
-pub use attack::{Attack, Where};
-pub use calculate::Stage;
 pub use judge::{Percent, at_least, at_most, percent};
-pub use policy::{Answer, Group, Next, Observation, Policy};
+pub use model::policy::{Answer, Group, Next, Observation, Policy};
+pub use model::system::{hours, minutes};
 pub use sim::Time;
-pub use system::{hours, minutes};
+pub use verdicts::attack::{Attack, Where};
+pub use verdicts::calculate::Stage;
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "15-data-rollout";

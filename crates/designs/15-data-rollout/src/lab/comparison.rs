@@ -1,6 +1,6 @@
 //! Presents two plans for the same change and fleet, for the lab and for replays.
 
-use crate::system::{Outcome, System, SystemRun, in_hours};
+use crate::model::system::{Outcome, System, SystemRun, in_hours};
 use design_kit::comparison::{Side, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

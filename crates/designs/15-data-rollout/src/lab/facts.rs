@@ -1,8 +1,8 @@
 //! The numbers that the design's pages quote by key, and the figure of a fleet-wide restart.
 
 use crate::lab::{LAB, run};
-use crate::policy::{Next, Observation, Policy};
-use crate::system::{System, SystemRun, hours};
+use crate::model::policy::{Next, Observation, Policy};
+use crate::model::system::{System, SystemRun, hours};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 use figures::{About, Drawing, TimeSeries};
 use judge::Percent;

@@ -1,14 +1,21 @@
 //! The lab, which rolls out the same change to the same fleet with two plans.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, BuiltInPlan, FaultType, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Answer;
-use crate::rules::{AlwaysAdvance, Staged};
-use crate::system::{Fault, Outcome, System, SystemRun, hours, minutes};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod recording;
+pub(crate) mod sampling;
+
+use crate::model::policy::Answer;
+use crate::model::rules::{AlwaysAdvance, Staged};
+use crate::model::system::{Fault, Outcome, System, SystemRun, hours, minutes};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 use judge::percent;
+use knobs::{BuiltInPlan, FaultType, KNOBS};
+use overview::{ANSWERS, OVERVIEW};
 use sim::{Time, secs};
 
 fn from_hours(value: f64) -> Time {

@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, BuiltInPlan, FaultType};
+use crate::lab::knobs::{self, BuiltInPlan, FaultType};
 use design_kit::lab::{AnswerSource, LabScenario, Overview, RunResults, WorksheetAnswer};
 
 pub(crate) static ANSWERS: [WorksheetAnswer; 5] = [

@@ -1,7 +1,7 @@
 //! Records the machines of each stage, for the essay's grid figure.
 
-use crate::system::{Fleet, System, in_hours, minutes};
-use crate::{knobs, lab};
+use crate::lab::{self, knobs};
+use crate::model::system::{Fleet, System, in_hours, minutes};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::{Format, Gauge, Grid, Limit, Look, Recording, changes};
 use sim::secs;

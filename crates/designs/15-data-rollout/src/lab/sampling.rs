@@ -1,9 +1,9 @@
 //! Samples each stage's leak and errors, and the averages that the check and the pager watch, for the essay's system
 //! figure. Every error rate is the change's own, without the background errors that the control group has too.
 
-use crate::knobs::{self, BuiltInPlan};
 use crate::lab;
-use crate::system::{Fleet, Outcome, System, SystemRun, in_hours, minutes};
+use crate::lab::knobs::{self, BuiltInPlan};
+use crate::model::system::{Fleet, Outcome, System, SystemRun, in_hours, minutes};
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;
 use sim::{Time, ms};

@@ -1,6 +1,6 @@
 //! The built-in plans, which the lab shows and answers are compared with.
 
-use crate::policy::{Next, Observation, Policy};
+use crate::model::policy::{Next, Observation, Policy};
 use judge::Percent;
 use sim::Time;
 

@@ -14,7 +14,7 @@ pub use fleet::Fleet;
 pub use measure::{Minute, Outcome, Totals};
 pub use store::Store;
 
-use crate::policy::Policy;
+use crate::model::policy::Policy;
 use design_kit::Simulation;
 use sim::{Dist, Id, Sim, Time, ms, secs};
 use std::ops::{Deref, DerefMut};

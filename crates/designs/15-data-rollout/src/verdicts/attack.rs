@@ -5,12 +5,12 @@
 //! stop a plan by chance.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::policy::Answer;
-use crate::rules::{LongFirst, Staged};
-use crate::system::{EVERY_REQUEST, Fault, Outcome, REGIONS, System, SystemRun, Totals, hours, in_hours};
-use crate::trial::pooled;
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{self, KNOBS};
+use crate::model::policy::Answer;
+use crate::model::rules::{LongFirst, Staged};
+use crate::model::system::{EVERY_REQUEST, Fault, Outcome, REGIONS, System, SystemRun, Totals, hours, in_hours};
+use crate::verdicts::trial::pooled;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::Fact;

@@ -2,9 +2,9 @@
 
 use crate::FOLDER;
 use crate::lab::system_with;
-use crate::rules::{AlwaysAdvance, Staged};
-use crate::system::{System, hours, minutes};
-use crate::trial::pooled;
+use crate::model::rules::{AlwaysAdvance, Staged};
+use crate::model::system::{System, hours, minutes};
+use crate::verdicts::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::{Percent, percent};
 use models::change;

@@ -4,8 +4,8 @@ mod metrics;
 mod rules;
 mod story;
 
-use crate::policy::Answer;
-use crate::system::{REGIONS, hours, minutes};
+use crate::model::policy::Answer;
+use crate::model::system::{REGIONS, hours, minutes};
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use sim::Time;
 use std::array::from_fn;

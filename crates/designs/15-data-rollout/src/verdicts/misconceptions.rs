@@ -3,8 +3,8 @@
 //! A verdict names a misconception only if its signature matches the measurements. Otherwise it describes the
 //! runs. What a probe found is worded as a hypothetical, because it may never have happened in a run.
 
-use crate::system::hours;
-use crate::trial::{
+use crate::model::system::hours;
+use crate::verdicts::trial::{
     DATA_FREEZE, Evidence, GOOD_CHANGES_STOPPED, HARM, MANUAL_REPAIRS, ROLLOUT_TIME, format_harm, format_percent,
     format_time,
 };

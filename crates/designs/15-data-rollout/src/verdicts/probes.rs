@@ -1,7 +1,7 @@
 //! Calls a policy with made-up inputs, so that feedback can tell similar failures apart.
 
-use crate::policy::{Answer, Group, Next, Observation};
-use crate::system::{REGIONS, hours, in_hours, minutes};
+use crate::model::policy::{Answer, Group, Next, Observation};
+use crate::model::system::{REGIONS, hours, in_hours, minutes};
 use judge::{Percent, percent};
 use sim::Time;
 use std::array::from_fn;

@@ -1,10 +1,10 @@
 //! The scenarios that test a learner's policy.
 
 use crate::lab::system_with;
-use crate::policy::Answer;
-use crate::system::{Fault, REGIONS};
-use crate::trial::{HARM, Measured};
-use crate::{invariants, misconceptions};
+use crate::model::policy::Answer;
+use crate::model::system::{Fault, REGIONS};
+use crate::verdicts::trial::{HARM, Measured};
+use crate::verdicts::{invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

@@ -5,11 +5,11 @@ pub(crate) mod example;
 mod feedback;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::policy::{Answer, Next, Observation, Policy};
-use crate::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
-use crate::rules::AlwaysAdvance;
-use crate::system::{Outcome, System, SystemRun, Totals, in_hours};
+use crate::lab::comparison::Pair;
+use crate::model::policy::{Answer, Next, Observation, Policy};
+use crate::model::rules::AlwaysAdvance;
+use crate::model::system::{Outcome, System, SystemRun, Totals, in_hours};
+use crate::verdicts::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
@@ -155,7 +155,7 @@ impl Policy for Watcher {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     /// One objective is a percentage of runs, which needs a large sample.
     const INITIAL_RUNS: u64 = 48;
     const MAX_RUNS: u64 = 192;

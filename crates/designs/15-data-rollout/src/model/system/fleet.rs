@@ -6,7 +6,7 @@ use super::journal::Entry;
 use super::measure::{Minute, Outcome};
 use super::sampling::{errors, poisson};
 use super::{Load, System, minutes};
-use crate::policy::{Group, Next, Observation, Policy};
+use crate::model::policy::{Group, Next, Observation, Policy};
 use design_kit::journal;
 use design_kit::recording::Look;
 use judge::Percent;

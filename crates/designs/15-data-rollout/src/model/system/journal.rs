@@ -1,7 +1,7 @@
 //! What the fleet records for the example of a failure. The rest of it comes from the run's measurements.
 
 use super::Minute;
-use crate::policy::{Next, Observation};
+use crate::model::policy::{Next, Observation};
 use sim::Time;
 use std::ops::Range;
 

@@ -4,9 +4,9 @@
 //! here one wrong decision fails the test, so nothing is left to chance.
 
 use super::{CHECK, Case, Defect, LAST, Moment, Noise, Onset};
-use crate::policy::Observation;
-use crate::probes::with_errors;
-use crate::system::{System, hours, minutes};
+use crate::model::policy::Observation;
+use crate::model::system::{System, hours, minutes};
+use crate::verdicts::probes::with_errors;
 use judge::{Percent, percent};
 use sim::Time;
 use std::array::from_fn;

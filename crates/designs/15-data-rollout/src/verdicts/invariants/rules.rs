@@ -2,8 +2,8 @@
 
 use super::metrics::{Check, Rollout, UPDATED, USUAL_ERRORS};
 use super::{CHECK, Defect, SEVERE_ERRORS, SMALLEST_CRASH, SMALLEST_ERRORS};
-use crate::policy::{Answer, Next, Observation};
-use crate::system::{REGIONS, hours, in_hours};
+use crate::model::policy::{Answer, Next, Observation};
+use crate::model::system::{REGIONS, hours, in_hours};
 use sim::Time;
 
 /// The task's deadline. It counts from the end of the noise, because a policy may pause until then.

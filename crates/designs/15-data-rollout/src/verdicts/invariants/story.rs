@@ -3,10 +3,10 @@
 use super::metrics::{Episodes, Rollout, UPDATED, USUAL_ERRORS};
 use super::rules::{Failure, Mistake};
 use super::{Defect, Noise};
-use crate::policy::Observation;
-use crate::system::{REGIONS, System};
-use crate::trial::example::story::{FLEET, ROLLOUT, decision};
-use crate::trial::format_harm;
+use crate::model::policy::Observation;
+use crate::model::system::{REGIONS, System};
+use crate::verdicts::trial::example::story::{FLEET, ROLLOUT, decision};
+use crate::verdicts::trial::format_harm;
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{grouped, list};
 use design_kit::invariants::{Counterexample, Violation};

@@ -1,7 +1,7 @@
 //! What a failing policy did, for the opening of its verdict.
 
 use super::{AVOIDABLE_FREEZE, DATA_FREEZE, Evidence, GOOD_CHANGES_STOPPED};
-use crate::system::Outcome;
+use crate::model::system::Outcome;
 use design_kit::trial::{Objective, first_true};
 
 pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> {

@@ -2,10 +2,10 @@
 
 pub(crate) mod story;
 
-use crate::policy::{Next, Observation};
-use crate::system::journal::Entry;
-use crate::system::{Minute, Outcome, System, in_hours, minutes};
-use crate::trial::{
+use crate::model::policy::{Next, Observation};
+use crate::model::system::journal::Entry;
+use crate::model::system::{Minute, Outcome, System, in_hours, minutes};
+use crate::verdicts::trial::{
     AVOIDABLE_FREEZE, DATA_FREEZE, DEADLINE, GOOD_CHANGES_STOPPED, HARM, MANUAL_REPAIRS, Measured, format_harm,
 };
 use design_kit::example::{Draft, FailedRun, duration};

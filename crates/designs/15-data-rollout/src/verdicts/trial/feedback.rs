@@ -1,8 +1,8 @@
 //! Describes a policy's runs, for a verdict that names no misconception.
 
-use crate::policy::Observation;
-use crate::system::{Fault, Outcome, System, minutes};
-use crate::trial::{Evidence, format_harm, format_percent, format_time};
+use crate::model::policy::Observation;
+use crate::model::system::{Fault, Outcome, System, minutes};
+use crate::verdicts::trial::{Evidence, format_harm, format_percent, format_time};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::mean_count;
 use judge::Percent;

@@ -1,7 +1,7 @@
 //! How machines recover: through the kill switch, a rollback or manual repair.
 
 use super::{Fleet, LOAD_TIMEOUT, Machine, REPAIR_DONE, START, State, tag};
-use crate::system::{Load, STORE, hours};
+use crate::model::system::{Load, STORE, hours};
 use sim::{Cx, Time};
 
 impl Fleet {

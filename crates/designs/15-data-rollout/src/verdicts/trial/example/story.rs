@@ -1,8 +1,8 @@
 //! Tells the story of a rollout, from its first stage until the failure.
 
 use super::{Failure, Rollout};
-use crate::policy::{Group, Next, Observation};
-use crate::system::{Fault, Outcome, System};
+use crate::model::policy::{Group, Next, Observation};
+use crate::model::system::{Fault, Outcome, System};
 use design_kit::example::{Call, Event, Story, duration};
 use design_kit::format::{grouped, percentage};
 use figures::number;
