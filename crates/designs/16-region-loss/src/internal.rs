@@ -1,11 +1,11 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::system::System;
+use crate::model::system::System;
 
-pub use crate::orders::describe;
-pub use crate::sampling::sample;
-pub use crate::system::journal::Decision;
-pub use crate::trial::example::moments::summarise;
+pub use crate::lab::sampling::sample;
+pub use crate::model::system::journal::Decision;
+pub use crate::verdicts::orders::describe;
+pub use crate::verdicts::trial::example::moments::summarise;
 
 /// The system for lab settings such as `usual=80`.
 pub fn system_with(settings: &str) -> System {

@@ -1,48 +1,30 @@
 //! Design 16: a service that runs in three regions and loses one of them.
 //!
-//! | Module | Contents |
-//! |---|---|
-//! | [`system`] | The simulated service: the surviving regions, their load, and newly launched machines |
-//! | [`plane`] | The shared control plane, with its runtime and startup dependencies |
-//! | [`policy`] | The evacuation policy interface, and the built-in policies |
-//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `orders`, `probes`, `misconceptions`, `trial::example` | How an answer is measured, and how a failure is explained |
-//! | `invariants` | The generated combinations of conditions that it must also handle |
-//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `sampling` | The numbers in the text, and the runs in its live figure |
-//! | `internal` | Private items for the tests |
+//! Start with the [`Policy`] that evacuates a region. [`system`] simulates the surviving regions, and [`plane`] their
+//! shared control plane.
+//!
+//! Those are in `model/`. `lab/` runs the model for the [`lab`] and the book's numbers, and `verdicts/` judges the
+//! answers to each step, such as [`operate`]. Each folder imports only from those before it.
 
-pub mod attack;
-pub mod calculate;
-mod comparison;
-pub mod facts;
 #[doc(hidden)]
 pub mod internal;
-mod invariants;
-mod knobs;
 pub mod lab;
-mod misconceptions;
-pub mod operate;
-mod orders;
-mod overview;
-pub mod plane;
-pub mod policy;
-pub mod predict;
-mod probes;
-mod sampling;
-mod scenarios;
-pub mod system;
-pub mod trial;
+mod model;
+mod verdicts;
 
 use design_kit::Design;
 
+pub use lab::facts;
+pub use model::{plane, policy, system};
+pub use verdicts::{attack, calculate, operate, predict, trial};
+
 // Everything that learners import.
-pub use attack::Attack;
 pub use design_kit::units::mins;
 pub use judge::{Percent, at_least, at_most, percent};
-pub use plane::Service;
-pub use policy::{Answer, Observation, Order, Policy};
+pub use model::plane::Service;
+pub use model::policy::{Answer, Observation, Order, Policy};
 pub use sim::{Time, ms, secs};
+pub use verdicts::attack::Attack;
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "16-region-loss";

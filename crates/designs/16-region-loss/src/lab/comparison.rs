@@ -1,7 +1,7 @@
 //! Presents two evacuations, for the lab and for replays.
 
-use crate::plane::{MINUTES, NAMES, Plane, Service};
-use crate::system::{END, Minute, SystemRun, Totals};
+use crate::model::plane::{MINUTES, NAMES, Plane, Service};
+use crate::model::system::{END, Minute, SystemRun, Totals};
 use design_kit::comparison::{Side, progress_until};
 use design_kit::lab::{Chart, Column, Fact, Table, View};
 use design_kit::playback::Playable;

@@ -1,9 +1,9 @@
 //! The numbers that the design's pages quote by key.
 
-use crate::knobs::BuiltInPolicy;
 use crate::lab::LAB;
-use crate::plane::{Plane, Service};
-use crate::system::{System, SystemRun};
+use crate::lab::knobs::BuiltInPolicy;
+use crate::model::plane::{Plane, Service};
+use crate::model::system::{System, SystemRun};
 use design_kit::lab::{Fact, SEED, worksheet_answers};
 
 /// The facts that answer the worksheet's questions.

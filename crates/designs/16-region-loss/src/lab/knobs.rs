@@ -1,8 +1,8 @@
 //! The lab's knobs.
 
-use crate::plane::Service;
-use crate::policy::Rule;
-use crate::system::System;
+use crate::model::plane::Service;
+use crate::model::policy::Rule;
+use crate::model::system::System;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 use judge::Percent;
 

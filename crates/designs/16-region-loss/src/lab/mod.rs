@@ -1,13 +1,19 @@
 //! The lab, which runs two evacuation policies after the same loss.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::plane::Plane;
-use crate::system::{System, SystemRun};
+pub(crate) mod comparison;
+pub mod facts;
+pub(crate) mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::plane::Plane;
+use crate::model::system::{System, SystemRun};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 use design_kit::units::mins;
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
 
 pub(crate) fn system(values: &KnobValues) -> System {
     System {

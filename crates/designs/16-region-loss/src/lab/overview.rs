@@ -1,6 +1,6 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, BuiltInPolicy};
+use crate::lab::knobs::{self, BuiltInPolicy};
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 
 const BUSY_WITH_OUTAGE: &[(&str, &str)] = &[("usual", "80"), ("stops_for", "30")];

@@ -1,8 +1,8 @@
 //! Samples a surviving region's load and queue, for the essay's system figure. The survivors are identical.
 
-use crate::system::journal::Second;
-use crate::system::{END, QUEUE_LIMIT, System, SystemRun, TIMEOUT};
-use crate::{knobs, lab};
+use crate::lab::{self, knobs};
+use crate::model::system::journal::Second;
+use crate::model::system::{END, QUEUE_LIMIT, System, SystemRun, TIMEOUT};
 use design_kit::journal;
 use design_kit::lab::{KnobValues, SEED};
 use design_kit::recording::Samples;

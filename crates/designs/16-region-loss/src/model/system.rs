@@ -5,8 +5,8 @@
 
 pub(crate) mod journal;
 
-use crate::plane::{MINUTES, Plane, Service};
-use crate::policy::{Answer, Observation, Order};
+use crate::model::plane::{MINUTES, Plane, Service};
+use crate::model::policy::{Answer, Observation, Order};
 use design_kit::Simulation;
 use design_kit::units::mins;
 use judge::Percent;

@@ -1,10 +1,10 @@
 //! Step `attack`: a temporary outage of one service that prevents others from ever restarting.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, still_down};
-use crate::knobs::{self, BuiltInPolicy, KNOBS};
-use crate::plane::{NAMES, Plane, SERVICES, Service};
-use crate::system::{System, SystemRun};
+use crate::lab::comparison::{Pair, still_down};
+use crate::lab::knobs::{self, BuiltInPolicy, KNOBS};
+use crate::model::plane::{NAMES, Plane, SERVICES, Service};
+use crate::model::system::{System, SystemRun};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::lab::{Fact, LabSettings};

@@ -2,12 +2,12 @@
 //!
 //! In the task, the loss, a rise in traffic and an outage of the Launcher all last until the run ends.
 
-use crate::plane::Plane;
-use crate::policy::Answer;
-use crate::system::journal::Decision;
-use crate::system::{System, SystemRun};
-use crate::trial::HEALTHY_REGION_DOWNTIME;
-use crate::trial::example::{Run, Symptom};
+use crate::model::plane::Plane;
+use crate::model::policy::Answer;
+use crate::model::system::journal::Decision;
+use crate::model::system::{System, SystemRun};
+use crate::verdicts::trial::HEALTHY_REGION_DOWNTIME;
+use crate::verdicts::trial::example::{Run, Symptom};
 use design_kit::format::{fraction, percentage_near_limit};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};
 use design_kit::journal;

@@ -1,6 +1,8 @@
 //! The misconceptions that a failed operate step can demonstrate.
 
-use crate::trial::{Evidence, HEALTHY_REGION_DOWNTIME, MINUTES_LOST, USERS_RESTORED, describe_overload, has_machines};
+use crate::verdicts::trial::{
+    Evidence, HEALTHY_REGION_DOWNTIME, MINUTES_LOST, USERS_RESTORED, describe_overload, has_machines,
+};
 use design_kit::format::fraction;
 use design_kit::trial::Misconception;
 

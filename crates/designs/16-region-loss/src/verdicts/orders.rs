@@ -1,6 +1,6 @@
 //! Records a policy's orders in one run, so that a verdict can point to the ones that stand out.
 
-use crate::policy::{Answer, Observation, Order, Policy};
+use crate::model::policy::{Answer, Observation, Order, Policy};
 use design_kit::format::percentage;
 use judge::{Percent, percent};
 use std::cell::RefCell;

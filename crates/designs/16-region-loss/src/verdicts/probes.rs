@@ -1,6 +1,6 @@
 //! Calls a policy with made-up observations, to tell apart mistakes that look alike in a run.
 
-use crate::policy::{Answer, Observation};
+use crate::model::policy::{Answer, Observation};
 use design_kit::units::mins;
 use judge::{Percent, percent};
 

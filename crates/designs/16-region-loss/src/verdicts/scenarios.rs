@@ -1,10 +1,10 @@
 //! The scenarios that test a learner's evacuation policy.
 
 use crate::lab::system_with;
-use crate::misconceptions;
-use crate::policy::Answer;
-use crate::system::System;
-use crate::trial::Measured;
+use crate::model::policy::Answer;
+use crate::model::system::System;
+use crate::verdicts::misconceptions;
+use crate::verdicts::trial::Measured;
 use design_kit::experiment::ScenarioSpec;
 
 /// A scenario that tests a policy.

@@ -4,13 +4,13 @@ mod behaviour;
 pub(crate) mod example;
 
 use crate::FOLDER;
-use crate::comparison::Pair;
-use crate::knobs::{BuiltInPolicy, POLICY};
-use crate::orders::{self, Log, Recorder};
-use crate::plane::Service;
-use crate::policy::{Answer, Rule};
-use crate::probes::Probes;
-use crate::system::{END, Minute, System, SystemRun, Totals};
+use crate::lab::comparison::Pair;
+use crate::lab::knobs::{BuiltInPolicy, POLICY};
+use crate::model::plane::Service;
+use crate::model::policy::{Answer, Rule};
+use crate::model::system::{END, Minute, System, SystemRun, Totals};
+use crate::verdicts::orders::{self, Log, Recorder};
+use crate::verdicts::probes::Probes;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec};
@@ -74,7 +74,7 @@ pub(crate) fn has_machines(e: &Evidence) -> bool {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 4;
     const MAX_RUNS: u64 = 32;
 

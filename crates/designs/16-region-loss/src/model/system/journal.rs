@@ -1,6 +1,6 @@
 //! What the regions record for the example of a failure and for the essay's figure.
 
-use crate::policy::{Observation, Order};
+use crate::model::policy::{Observation, Order};
 
 /// One call to the policy. The order has not been clamped.
 #[derive(Clone, Copy, Debug)]

@@ -2,9 +2,9 @@
 
 pub(crate) mod moments;
 
-use crate::system::journal::Decision;
-use crate::system::{Minute, System, Totals};
-use crate::trial::{
+use crate::model::system::journal::Decision;
+use crate::model::system::{Minute, System, Totals};
+use crate::verdicts::trial::{
     HEALTHY_REGION_DOWNTIME, HEALTHY_REGION_LATENCY, MINUTES_LOST, Measured, NEW_MACHINES, PEAK_MINUTES,
 };
 use design_kit::example::{Draft, FailedRun};

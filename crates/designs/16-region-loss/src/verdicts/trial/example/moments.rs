@@ -1,10 +1,10 @@
 //! Chooses the few orders and events that explain a chart.
 
 use super::{Run, Symptom};
-use crate::plane::Service;
-use crate::system::journal::Decision;
-use crate::system::{END, System};
-use crate::trial::PEAK_MINUTES;
+use crate::model::plane::Service;
+use crate::model::system::journal::Decision;
+use crate::model::system::{END, System};
+use crate::verdicts::trial::PEAK_MINUTES;
 use design_kit::example::{Call, Event, Story};
 use design_kit::format::{fraction, percentage};
 use design_kit::units::mins;

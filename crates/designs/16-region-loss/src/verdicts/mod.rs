@@ -1,0 +1,12 @@
+//! The exercise's steps, and how their answers are run, judged and explained.
+
+pub mod attack;
+pub mod calculate;
+mod invariants;
+mod misconceptions;
+pub mod operate;
+pub(crate) mod orders;
+pub mod predict;
+mod probes;
+mod scenarios;
+pub mod trial;
