@@ -1,13 +1,13 @@
 //! Private items that the tests in `crates/designs/tests` need.
 
-use crate::attack::{self, Card};
-use crate::sizing::{Choice, Fault, Proposal};
-use crate::system::Scenario;
+use crate::model::sizing::{Choice, Fault, Proposal};
+use crate::model::system::Scenario;
+use crate::verdicts::attack::{self, Card};
 use design_kit::lab::{KnobValues, LabSettings};
 use design_kit::replay::Replay;
 
-pub use crate::knobs::FAULT;
-pub use crate::system::measure::MAX_FRESH_LAG;
+pub use crate::lab::knobs::FAULT;
+pub use crate::model::system::measure::MAX_FRESH_LAG;
 
 /// The scenario that the lab's knobs describe.
 pub fn lab_scenario(values: &KnobValues, proposal: Proposal) -> Scenario {
@@ -21,7 +21,7 @@ pub fn settings_for(fault: Fault, choice: &Choice) -> LabSettings {
 
 /// The simulated mean number of scans that a region outage strands.
 pub fn stranded() -> f64 {
-    crate::facts::stranded()
+    crate::lab::facts::stranded()
 }
 
 /// One proposal's results under a card.

@@ -1,7 +1,7 @@
 //! Presents two runs with the same load and fault, for the lab and for replays.
 
-use crate::sizing::Fault;
-use crate::system::{
+use crate::model::sizing::Fault;
+use crate::model::system::{
     BEFORE, HEALTHY_SUCCESS_RATE, PartitionRun, Scenario, Slice, Totals, is_stale, is_still_unhealthy, over_time,
     time_to_recover,
 };

@@ -1,9 +1,9 @@
 //! The numbers that the design's pages quote by key.
 
 use crate::lab::LAB;
-use crate::prices;
-use crate::sizing::{Choice, Fault, Proposal, World, as_proposed};
-use crate::system::{PartitionRun, Scenario};
+use crate::model::prices;
+use crate::model::sizing::{Choice, Fault, Proposal, World, as_proposed};
+use crate::model::system::{PartitionRun, Scenario};
 use design_kit::lab::{Fact, worksheet_answers};
 use models::composition::at_least;
 use sim::secs;

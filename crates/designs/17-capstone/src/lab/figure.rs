@@ -1,7 +1,7 @@
 //! The debrief's static figures, simulated with the same seed as the facts.
 
-use crate::sizing::{Choice, Fault, as_proposed};
-use crate::system::{PartitionRun, Scenario, Slice, over_time};
+use crate::model::sizing::{Choice, Fault, as_proposed};
+use crate::model::system::{PartitionRun, Scenario, Slice, over_time};
 use design_kit::lab::SEED;
 use figures::{About, Drawing, TimeSeries};
 use sim::secs;

@@ -1,7 +1,7 @@
 //! The lab's knobs.
 
-use crate::migrate::WithFormerWords;
-use crate::sizing::Fault;
+use crate::lab::migrate::WithFormerWords;
+use crate::model::sizing::Fault;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob};
 
 /// The fault that both proposals face.

@@ -1,6 +1,6 @@
 //! Reads the fault names in lab links that were saved with release 0.5 or earlier.
 
-use crate::sizing::Fault;
+use crate::model::sizing::Fault;
 use design_kit::lab::{AnyKnob, ChoiceKnob, Knob};
 
 const FORMER_WORDS: [(Fault, &str); 5] = [

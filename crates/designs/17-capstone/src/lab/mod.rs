@@ -1,16 +1,23 @@
 //! The lab, which runs both proposals with the same load and one fault.
 
-use crate::comparison::{A, B, Pair};
-use crate::knobs::{self, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::sizing::{Choice, Fault, Proposal, World};
-use crate::system::{DURING, Scenario};
+pub(crate) mod comparison;
+pub mod facts;
+pub mod figure;
+pub(crate) mod knobs;
+mod migrate;
+mod overview;
+
+use crate::model::sizing::{Choice, Fault, Proposal, World};
+use crate::model::system::{DURING, Scenario};
+use comparison::{A, B, Pair};
 use design_kit::Comparison;
 use design_kit::comparison::ReportedPhase;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, LabSettings, MapAxes, NumberKnob};
 use design_kit::replay::sentence;
 use design_kit::units::Dollars;
 use judge::percent;
+use knobs::KNOBS;
+use overview::{ANSWERS, OVERVIEW};
 use sim::{Time, secs};
 
 /// When the fault begins.

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs;
-use crate::sizing::Fault;
+use crate::lab::knobs;
+use crate::model::sizing::Fault;
 use design_kit::lab::{LabScenario, Overview, WorksheetAnswer};
 
 pub(crate) static OVERVIEW: Overview = Overview {

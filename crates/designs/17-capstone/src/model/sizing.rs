@@ -4,7 +4,7 @@
 //! B runs in two regions. Each region has a log and a view of all parcels, whose partitions have a replica in each of
 //! two zones.
 
-use crate::prices;
+use crate::model::prices;
 use design_kit::units::{Bytes, Dollars, bytes, kb};
 use judge::{Percent, percent};
 use sim::{Time, ms, secs};

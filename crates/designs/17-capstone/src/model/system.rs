@@ -15,7 +15,7 @@ pub use measure::{
     HEALTHY_SUCCESS_RATE, HIT_LATENCY, Slice, Totals, is_stale, is_still_unhealthy, over_time, time_to_recover,
 };
 
-use crate::sizing::{Choice, Fault, Proposal, WORKERS, World};
+use crate::model::sizing::{Choice, Fault, Proposal, WORKERS, World};
 use design_kit::Simulation;
 use measure::SLICE;
 use sim::parts::{Cache, Capacity, Phases, Pool, slice_at};

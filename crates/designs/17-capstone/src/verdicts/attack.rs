@@ -3,10 +3,11 @@
 
 mod diagnoses;
 
-use crate::comparison::{A, B, Pair};
-use crate::sizing::{Fault, as_proposed};
-use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals, is_stale, time_to_recover};
-use crate::{FOLDER, trial};
+use crate::FOLDER;
+use crate::lab::comparison::{A, B, Pair};
+use crate::model::sizing::{Fault, as_proposed};
+use crate::model::system::{DURING, PartitionRun, Scenario, Slice, Totals, is_stale, time_to_recover};
+use crate::verdicts::trial;
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, check_range, explain};
 use design_kit::comparison::ReportedPhase;

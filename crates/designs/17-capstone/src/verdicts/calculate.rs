@@ -1,9 +1,9 @@
 //! Step `calculate`: checks the formulas that derive a system's availability, latency and cost from its components.
 
 use crate::FOLDER;
-use crate::sizing::{Fault, as_proposed};
-use crate::system::{HIT_LATENCY, Scenario};
-use crate::trial::pooled;
+use crate::model::sizing::{Fault, as_proposed};
+use crate::model::system::{HIT_LATENCY, Scenario};
+use crate::verdicts::trial::pooled;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use design_kit::units::{Bytes, Dollars, gb, tb};
 use judge::{Percent, percent};

@@ -1,10 +1,10 @@
 //! Step `choose`: choose and size a proposal for each customer.
 
-use crate::misconceptions;
-use crate::settings::SETTINGS;
-use crate::sizing::{Choice, Fault, as_proposed};
-use crate::system::Totals;
-use crate::trial::{READ_SUCCESS_RATE, test_scenario};
+use crate::model::sizing::{Choice, Fault, as_proposed};
+use crate::model::system::Totals;
+use crate::verdicts::misconceptions;
+use crate::verdicts::settings::SETTINGS;
+use crate::verdicts::trial::{READ_SUCCESS_RATE, test_scenario};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::trial::{ChoiceScenario, ClaimMeasurement};
 

@@ -1,8 +1,8 @@
 //! The misconceptions that a failed choose step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::comparison::format_time;
-use crate::sizing::{Choice, Fault, Proposal, World};
-use crate::trial::{
+use crate::lab::comparison::format_time;
+use crate::model::sizing::{Choice, Fault, Proposal, World};
+use crate::verdicts::trial::{
     ACKNOWLEDGED, BILL, Evidence, READ_SUCCESS_RATE, READS_P99, VISIBILITY_LAG, election_note, has_fault, warm_load,
 };
 use design_kit::format::fraction;

@@ -2,10 +2,10 @@
 //! rather than simulated, so a choice that is exactly at the limit passes.
 
 use crate::FOLDER;
-use crate::choose::Plan;
-use crate::knobs::FAULT_DURATION;
+use crate::lab::knobs::FAULT_DURATION;
 use crate::lab::settings_for;
-use crate::sizing::{Choice, Fault, Proposal, UTILISATION_LIMIT, World};
+use crate::model::sizing::{Choice, Fault, Proposal, UTILISATION_LIMIT, World};
+use crate::verdicts::choose::Plan;
 use design_kit::format::fraction;
 use judge::report::{ObjectiveResult, RECORD_SERIES};
 use judge::verdict::{Kind, TestId, Verdict};

@@ -1,7 +1,7 @@
 //! The settings of the choose step, and the alternatives that are tried when one of them may have caused a failure.
 
-use crate::sizing::{Choice, Proposal, UTILISATION_LIMIT, World};
-use crate::system::Totals;
+use crate::model::sizing::{Choice, Proposal, UTILISATION_LIMIT, World};
+use crate::model::system::Totals;
 use design_kit::trial::Setting;
 
 /// The highest utilisation at which the machines reliably keep up.

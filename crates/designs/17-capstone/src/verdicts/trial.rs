@@ -1,11 +1,11 @@
 //! Runs and measures a learner's choice, and defines the objectives that tests can set limits on.
 
 use crate::FOLDER;
-use crate::comparison::{Pair, format_time};
-use crate::knobs::{FAULT_DURATION, LOAD};
+use crate::lab::comparison::{Pair, format_time};
+use crate::lab::knobs::{FAULT_DURATION, LOAD};
 use crate::lab::settings_for;
-use crate::sizing::{Choice, Fault, Proposal, as_proposed};
-use crate::system::{DURING, PartitionRun, Scenario, Slice, Totals};
+use crate::model::sizing::{Choice, Fault, Proposal, as_proposed};
+use crate::model::system::{DURING, PartitionRun, Scenario, Slice, Totals};
 use design_kit::comparison::{ReportedPhase, SideNames};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
@@ -67,7 +67,7 @@ fn simulated(s: &Scenario) -> Scenario {
 
 impl Experiment for Totals {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 2;
     const MAX_RUNS: u64 = 64;
     type System = Scenario;

@@ -1,7 +1,7 @@
 //! The store or view machines, which queue operations and run several concurrently.
 
 use super::{CROSS_ZONE_LATENCY, HIT_LATENCY, Job, Partition};
-use crate::sizing::WORKERS;
+use crate::model::sizing::WORKERS;
 use sim::{Arrival, Cx};
 
 impl Partition {

@@ -1,8 +1,8 @@
 //! Explains why a fault card fails.
 
 use super::{Against, CURRENT_AFTER, HIGH, LOAD_FACTORS, LOW, Outcome, scaled, scenarios};
-use crate::sizing::{Choice, Fault};
-use crate::system::Scenario;
+use crate::model::sizing::{Choice, Fault};
+use crate::model::system::Scenario;
 use design_kit::attack::Diagnosis;
 use design_kit::format::fraction;
 
