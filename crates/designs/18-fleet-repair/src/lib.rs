@@ -1,43 +1,28 @@
 //! Design 18: a fleet of nodes with local disks, and the controller that repairs them.
 //!
-//! | Module | Contents |
-//! |---|---|
-//! | [`system`] | The simulated fleet, its shards and its faults |
-//! | [`policy`], `rules` | The controller's interface and the built-in controllers |
-//! | [`predict`], [`calculate`], [`operate`], [`attack`] | The four steps of the exercise |
-//! | [`trial`], `misconceptions` | How the operate step measures an answer and explains a failure |
-//! | `invariants` | The generated incidents that it also tries |
-//! | [`lab`], `knobs`, `overview`, `comparison` | The lab. Replays use the same comparison. |
-//! | [`facts`], `sampling` | The numbers in the text, and the runs that its figures replay |
-//! | `internal` | Private items for the tests and the book |
+//! Start with the controller's [`Policy`]. [`system`] simulates the fleet, its shards and its faults.
+//!
+//! Those are in `model/`. `lab/` runs the model for the [`lab`] and the book's numbers, and `verdicts/` judges the
+//! answers to each step, such as [`operate`]. Each folder imports only from those before it.
 
-pub mod attack;
-pub mod calculate;
-mod comparison;
-pub mod facts;
 #[doc(hidden)]
 pub mod internal;
-mod invariants;
-mod knobs;
 pub mod lab;
-mod misconceptions;
-pub mod operate;
-mod overview;
-pub mod policy;
-pub mod predict;
-mod rules;
-mod sampling;
-pub mod system;
-pub mod trial;
+mod model;
+mod verdicts;
 
 use design_kit::Design;
 
+pub use lab::facts;
+pub use model::{policy, system};
+pub use verdicts::{attack, calculate, operate, predict, trial};
+
 // Everything that learners import.
-pub use attack::Attack;
 pub use judge::at_most;
-pub use policy::{Action, Answer, Node, Policy, State};
+pub use model::policy::{Action, Answer, Node, Policy, State};
+pub use model::system::{hours, minutes};
 pub use sim::{Time, secs};
-pub use system::{hours, minutes};
+pub use verdicts::attack::Attack;
 
 /// The name of this design's folders.
 pub const FOLDER: &str = "18-fleet-repair";

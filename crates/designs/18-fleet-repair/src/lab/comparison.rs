@@ -1,7 +1,7 @@
 //! Presents two controllers on the same faults, for the lab and for replays.
 
-use crate::policy::Answer;
-use crate::system::{Fault, Minute, NEEDED, NODES, Outcome, System, SystemRun, in_minutes};
+use crate::model::policy::Answer;
+use crate::model::system::{Fault, Minute, NEEDED, NODES, Outcome, System, SystemRun, in_minutes};
 use design_kit::comparison::{Side, join_summaries, progress_until, results_table};
 use design_kit::format::{counted, grouped};
 use design_kit::lab::{Chart, Column, Fact, Table, View};

@@ -1,13 +1,19 @@
 //! The lab, in which two controllers face the same faults in the same fleet.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, BuiltIn, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::Answer;
-use crate::rules::Rules;
-use crate::system::{Outcome, System, SystemRun, hours, minutes};
+pub(crate) mod comparison;
+pub mod facts;
+mod knobs;
+mod overview;
+pub(crate) mod sampling;
+
+use crate::model::policy::Answer;
+use crate::model::rules::Rules;
+use crate::model::system::{Outcome, System, SystemRun, hours, minutes};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::{BuiltIn, KNOBS};
+use overview::{ANSWERS, OVERVIEW};
 
 /// This design's lab.
 pub static LAB: LabDefinition = LabDefinition {

@@ -3,8 +3,8 @@
 mod limits;
 mod shard;
 
-use crate::system::{Fault, in_minutes};
-use crate::{knobs, lab};
+use crate::lab::{self, knobs};
+use crate::model::system::{Fault, in_minutes};
 use design_kit::lab::KnobValues;
 use design_kit::recording::Samples;
 use sim::Time;

@@ -1,7 +1,7 @@
 //! The built-in controllers, which the lab runs and the checker compares answers with.
 
-use crate::policy::{Action, Node, Policy, State};
-use crate::system::{in_minutes, minutes};
+use crate::model::policy::{Action, Node, Policy, State};
+use crate::model::system::{in_minutes, minutes};
 use sim::Time;
 
 /// The settings of a built-in controller. A limit of `None` is off.

@@ -13,7 +13,7 @@ pub(crate) use faults::Incident;
 pub(crate) use fleet::Fleet;
 pub use measure::{Minute, Outcome};
 
-use crate::policy::Answer;
+use crate::model::policy::Answer;
 use design_kit::Simulation;
 use sim::{Dist, Sim, Time, secs};
 

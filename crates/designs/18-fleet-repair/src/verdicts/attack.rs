@@ -1,9 +1,9 @@
 //! Step `attack`: a bad update that turns a careful controller against the fleet, unless its repairs have probation.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
+use crate::lab::comparison::Pair;
 use crate::lab::{self, policy_with, system_with};
-use crate::system::{NEEDED, NODES, Outcome, in_minutes, minutes};
+use crate::model::system::{NEEDED, NODES, Outcome, in_minutes, minutes};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::format::counted;

@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::lab;
-use crate::system::{NEEDED, NODES, Outcome, minutes};
+use crate::model::system::{NEEDED, NODES, Outcome, minutes};
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use judge::pool;
 

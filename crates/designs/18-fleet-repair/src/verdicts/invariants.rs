@@ -7,10 +7,10 @@
 mod stories;
 
 use crate::lab::system_with;
-use crate::policy::{Action, Answer, State};
-use crate::system::Fault::{BadUpdate, Dead, FalseAlarm, Hung, Partitioned};
-use crate::system::journal::Entry;
-use crate::system::{self, Fleet, INCIDENT_START, Incident, NEEDED, System, hours, minutes};
+use crate::model::policy::{Action, Answer, State};
+use crate::model::system::Fault::{BadUpdate, Dead, FalseAlarm, Hung, Partitioned};
+use crate::model::system::journal::Entry;
+use crate::model::system::{self, Fleet, INCIDENT_START, Incident, NEEDED, System, hours, minutes};
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use design_kit::journal;
 use sim::{Stream, Time};

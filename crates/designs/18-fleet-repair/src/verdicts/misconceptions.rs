@@ -2,8 +2,8 @@
 //!
 //! What a probe found is worded as a hypothetical, because it didn't happen in the judged runs.
 
-use crate::system::{Fault, RACK_SIZE, in_minutes, minutes};
-use crate::trial::{
+use crate::model::system::{Fault, RACK_SIZE, in_minutes, minutes};
+use crate::verdicts::trial::{
     DOWNTIME, Evidence, LONG_WAIT, LOST_SHARDS, ONE_REPLICA, PEAK_DOWN, RECOVERY_TIME, REPAIRS, REPLACEMENTS, Run,
     THRESHOLD,
 };

@@ -1,9 +1,10 @@
 //! Step `operate`: the scenarios that test a learner's policy.
 
+use crate::FOLDER;
 use crate::lab::system_with;
-use crate::policy::Answer;
-use crate::trial::{Measured, REPLACEMENTS};
-use crate::{FOLDER, invariants, misconceptions};
+use crate::model::policy::Answer;
+use crate::verdicts::trial::{Measured, REPLACEMENTS};
+use crate::verdicts::{invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

@@ -10,10 +10,10 @@ pub(crate) use objectives::{DOWNTIME, LOST_SHARDS, PEAK_DOWN, RECOVERY_TIME, REP
 pub(crate) use run::{LONG_WAIT, Run};
 
 use crate::FOLDER;
-use crate::comparison::Pair;
+use crate::lab::comparison::Pair;
 use crate::lab::policy_with;
-use crate::policy::{Answer, State};
-use crate::system::{Fault, INCIDENT_START, System, in_minutes};
+use crate::model::policy::{Answer, State};
+use crate::model::system::{Fault, INCIDENT_START, System, in_minutes};
 use design_kit::Comparison;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -113,7 +113,7 @@ fn variant(system: &System, seed: u64) -> System {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     // One lost shard or stranded node fails a test, and good runs say little about the next, so none is skipped.
     const INITIAL_RUNS: u64 = 6;
     const MAX_RUNS: u64 = 6;

@@ -1,8 +1,8 @@
 //! Samples what a limit on reboots counts, in two incidents that raise the same alarms.
 
-use crate::policy::State;
-use crate::rules::Rules;
-use crate::system::{Fault, INCIDENT_START, NEEDED, NODES, System, SystemRun, minutes};
+use crate::model::policy::State;
+use crate::model::rules::Rules;
+use crate::model::system::{Fault, INCIDENT_START, NEEDED, NODES, System, SystemRun, minutes};
 use design_kit::lab::SEED;
 use design_kit::recording::Samples;
 use sim::{Time, secs};

@@ -1,8 +1,8 @@
 //! Samples the fleet and one shard's three nodes, while the controller repairs a mass hang.
 
-use crate::policy::State;
-use crate::rules::Rules;
-use crate::system::{INCIDENT_START, NODES, System, SystemRun, minutes};
+use crate::model::policy::State;
+use crate::model::rules::Rules;
+use crate::model::system::{INCIDENT_START, NODES, System, SystemRun, minutes};
 use design_kit::lab::SEED;
 use design_kit::recording::Samples;
 use sim::secs;

@@ -1,7 +1,7 @@
 //! What each fault does to a node, and when faults strike.
 
 use super::{Fault, INCIDENT_START, NODES, RACK_SIZE, System, hours, in_minutes, minutes, sample};
-use crate::policy::State;
+use crate::model::policy::State;
 use sim::{Stream, Time};
 
 const MEAN_TRANSIENT: Time = minutes(3);

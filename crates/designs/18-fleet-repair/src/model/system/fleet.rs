@@ -4,7 +4,7 @@ use super::faults::{self, Incident, NodeFault};
 use super::journal::{Decision, Entry};
 use super::shards::Shards;
 use super::{Fault, Minute, NODES, Outcome, System, hours, minutes};
-use crate::policy::{Action, Answer, Node, State};
+use crate::model::policy::{Action, Answer, Node, State};
 use design_kit::journal;
 use sim::{Cx, Health, Id, NodeView, Stream, Time};
 use std::collections::VecDeque;

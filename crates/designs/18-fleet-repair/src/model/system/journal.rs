@@ -1,7 +1,7 @@
 //! What the fleet notes during a recorded run, for the example of a failure.
 
 use super::faults::NodeFault;
-use crate::policy::{Action, Node};
+use crate::model::policy::{Action, Node};
 
 /// One event in a recorded run.
 #[derive(Clone, Debug)]

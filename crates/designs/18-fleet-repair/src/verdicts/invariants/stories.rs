@@ -1,10 +1,10 @@
 //! Tells how a policy failed a generated case.
 
 use super::{Case, Harm, Run};
-use crate::policy::Action;
-use crate::system::journal::Entry;
-use crate::system::{Fault, Incident, NEEDED};
-use crate::trial::example::{Journal, decisions, lost_shard, quote};
+use crate::model::policy::Action;
+use crate::model::system::journal::Entry;
+use crate::model::system::{Fault, Incident, NEEDED};
+use crate::verdicts::trial::example::{Journal, decisions, lost_shard, quote};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, list};
 use design_kit::invariants::{Counterexample, Violation};

@@ -6,8 +6,8 @@ mod story;
 pub(crate) use story::lost_shard;
 
 use super::{LOST_SHARDS, Measured, REPAIRS, REPLACEMENTS};
-use crate::system::journal::{Decision, Entry};
-use crate::system::{Fault, hours, in_minutes};
+use crate::model::system::journal::{Decision, Entry};
+use crate::model::system::{Fault, hours, in_minutes};
 use design_kit::example::{Call, Draft, Event, FailedRun};
 use design_kit::format::counted;
 use figures::number;

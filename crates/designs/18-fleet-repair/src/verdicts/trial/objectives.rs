@@ -1,7 +1,7 @@
 //! The objectives that tests can set limits on. All are means over the runs, unless a run never recovers.
 
 use super::{Measured, Run};
-use crate::system::in_minutes;
+use crate::model::system::in_minutes;
 use design_kit::Axis;
 use design_kit::trial::{Metric, Objective};
 use figures::number;

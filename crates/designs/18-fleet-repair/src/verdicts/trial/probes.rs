@@ -3,8 +3,8 @@
 //! They use the real model, so that a policy that keeps state sees a consistent history.
 
 use super::Run;
-use crate::policy::Answer;
-use crate::system::{Fault, INCIDENT_START, RACK_SIZE, System, hours, minutes};
+use crate::model::policy::Answer;
+use crate::model::system::{Fault, INCIDENT_START, RACK_SIZE, System, hours, minutes};
 use sim::Time;
 
 const SEED: u64 = 1;

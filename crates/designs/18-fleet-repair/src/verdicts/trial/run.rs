@@ -1,7 +1,7 @@
 //! One run of a policy, with a tally of its decisions.
 
-use crate::policy::{Action, Answer, Node, Policy, State};
-use crate::system::{INCIDENT_START, Outcome, System, SystemRun, minutes};
+use crate::model::policy::{Action, Answer, Node, Policy, State};
+use crate::model::system::{INCIDENT_START, Outcome, System, SystemRun, minutes};
 use sim::Time;
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,11 +1,11 @@
 //! Charts lost capacity or a slow recovery, below the repairs that explain it.
 
 use super::{Journal, decisions, format_minutes, quote};
-use crate::policy::Action;
-use crate::system::journal::{Decision, Entry};
-use crate::system::{Fault, Minute, NEEDED, NODES, RACK_SIZE, System, in_minutes, minutes};
-use crate::trial::run::is_untouched;
-use crate::trial::{LONG_WAIT, Measured, ONE_REPLICA, PEAK_DOWN, RECOVERY_TIME, Run, THRESHOLD};
+use crate::model::policy::Action;
+use crate::model::system::journal::{Decision, Entry};
+use crate::model::system::{Fault, Minute, NEEDED, NODES, RACK_SIZE, System, in_minutes, minutes};
+use crate::verdicts::trial::run::is_untouched;
+use crate::verdicts::trial::{LONG_WAIT, Measured, ONE_REPLICA, PEAK_DOWN, RECOVERY_TIME, Run, THRESHOLD};
 use design_kit::example::{Draft, Event, FailedRun, Story};
 use design_kit::format::counted;
 use figures::{About, TimeSeries, number};

@@ -1,11 +1,11 @@
 //! The stories of a lost shard, and of a node that had needless repairs.
 
 use super::{Journal, decisions, format_minutes, quote};
-use crate::policy::Action;
-use crate::system::journal::{Decision, Entry};
-use crate::system::{Fault, hours};
-use crate::trial::run::is_untouched;
-use crate::trial::{Measured, REPAIRS};
+use crate::model::policy::Action;
+use crate::model::system::journal::{Decision, Entry};
+use crate::model::system::{Fault, hours};
+use crate::verdicts::trial::run::is_untouched;
+use crate::verdicts::trial::{Measured, REPAIRS};
 use design_kit::example::{Draft, Event, FailedRun, Story, duration};
 use design_kit::format::{counted, list};
 use sim::Time;
