@@ -1,7 +1,9 @@
 //! Presents two runbooks under the same conditions, for the lab and for replays.
 
-use crate::policy::Step;
-use crate::system::{Db, Ending, Event, HORIZON, Part, SERVERS, Sample, Script, System, SystemRun, in_hours, minutes};
+use crate::model::policy::Step;
+use crate::model::system::{
+    Db, Ending, Event, HORIZON, Part, SERVERS, Sample, Script, System, SystemRun, in_hours, minutes,
+};
 use design_kit::comparison::{Side, join_summaries, progress_until, results_table};
 use design_kit::format::{counted, grouped};
 use design_kit::lab::{Chart, Column, Fact, Table, View};

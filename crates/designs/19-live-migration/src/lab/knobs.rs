@@ -1,6 +1,6 @@
 //! The lab's knobs.
 
-use crate::system::Fault;
+use crate::model::system::Fault;
 use design_kit::lab::{ChoiceKnob, ChoiceOption, KnobKind, KnobSet, NumberKnob, SwitchKnob};
 
 /// The runbooks that the lab can compare.

@@ -1,13 +1,18 @@
 //! The lab, in which two runbooks migrate the same database.
 
-use crate::comparison::Pair;
-use crate::knobs::{self, BuiltIn, KNOBS};
-use crate::overview::{ANSWERS, OVERVIEW};
-use crate::policy::{Side, Step};
-use crate::rules;
-use crate::system::{self, Command, Outcome, Script, System, hours, minutes};
+pub(crate) mod comparison;
+pub mod facts;
+mod knobs;
+mod overview;
+
+use crate::model::policy::{Side, Step};
+use crate::model::rules;
+use crate::model::system::{self, Command, Outcome, Script, System, hours, minutes};
+use comparison::Pair;
 use design_kit::Comparison;
 use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
+use knobs::{BuiltIn, KNOBS};
+use overview::{ANSWERS, OVERVIEW};
 use sim::secs;
 
 /// This design's lab.

@@ -1,7 +1,7 @@
 //! What the lab shows first, and which of its runs answer the worksheet.
 
-use crate::knobs::{self, BuiltIn};
-use crate::system::Fault;
+use crate::lab::knobs::{self, BuiltIn};
+use crate::model::system::Fault;
 use design_kit::format::counted;
 use design_kit::lab::{LabScenario, Overview, RunResults, WorksheetAnswer};
 

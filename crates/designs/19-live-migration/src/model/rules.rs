@@ -1,11 +1,11 @@
 //! The lab's runbooks.
 
-use crate::policy::Runbook;
-use crate::policy::Side::{Source, Target};
-use crate::policy::Step::{
+use crate::model::policy::Runbook;
+use crate::model::policy::Side::{Source, Target};
+use crate::model::policy::Step::{
     self, Block, CopyRows, DeployProxy, Disconnect, Drain, Open, PointDns, ReplicateFrom, Sleep, WaitForBacklog,
 };
-use crate::system::{Command, Script, TTL, hours};
+use crate::model::system::{Command, Script, TTL, hours};
 use sim::Time;
 
 /// A runbook whose rollback repeats the cutover in the other direction.

@@ -1,9 +1,9 @@
 //! Step `attack`: an import that makes a rollback miss its promised time, unless the import is throttled.
 
 use crate::FOLDER;
-use crate::comparison::Pair;
+use crate::lab::comparison::Pair;
 use crate::lab::{script_with, system_with};
-use crate::system::{self, Event, IMPORT_ROWS, System, SystemRun, hours, minutes};
+use crate::model::system::{self, Event, IMPORT_ROWS, System, SystemRun, hours, minutes};
 use design_kit::Comparison;
 use design_kit::attack::{AttackOutcome, AttackTrial, Attempt, Condition, Diagnosis, check_range, explain};
 use design_kit::replay::Replay;

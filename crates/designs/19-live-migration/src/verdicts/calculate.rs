@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::lab;
-use crate::policy::Step;
+use crate::model::policy::Step;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
 use figures::number;
 

@@ -1,10 +1,10 @@
 //! Tries the timings that a scenario's single run can miss: when a fault ends, and when connections are replaced.
 
 use crate::lab::system_with;
-use crate::limits;
-use crate::policy::{Runbook, Step};
-use crate::system::{self, CONNECTION_LIFETIME, Command, Event, Fault, Part, System};
-use crate::trial::{FAILED, Run, describe, example};
+use crate::model::policy::{Runbook, Step};
+use crate::model::system::{self, CONNECTION_LIFETIME, Command, Event, Fault, Part, System};
+use crate::verdicts::limits;
+use crate::verdicts::trial::{FAILED, Run, describe, example};
 use design_kit::example::duration;
 use design_kit::invariants::{Counterexample, Violation};
 use sim::{Time, ns, secs};

@@ -1,7 +1,7 @@
 //! The largest runbook that the tests accept. Within these limits, every run and the search of orderings are quick.
 
-use crate::policy::{Runbook, Step};
-use crate::system::hours;
+use crate::model::policy::{Runbook, Step};
+use crate::model::system::hours;
 use design_kit::invariants::Violation;
 use sim::Time;
 

@@ -1,8 +1,8 @@
 //! The misconceptions that a failed scenario can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::policy::{Side, Step};
-use crate::system::{Command, Db, Ending, Event, Part, RETRY_FOR, Sample, hours};
-use crate::trial::{COST, Evidence, FAILED, Gap, Handover, MISSING, ROLLBACK_TIME, describe};
+use crate::model::policy::{Side, Step};
+use crate::model::system::{Command, Db, Ending, Event, Part, RETRY_FOR, Sample, hours};
+use crate::verdicts::trial::{COST, Evidence, FAILED, Gap, Handover, MISSING, ROLLBACK_TIME, describe};
 use design_kit::trial::{Misconception, Objective};
 use sim::Time;
 

@@ -1,9 +1,10 @@
 //! Step `operate`: the scenarios that test a learner's runbook.
 
+use crate::FOLDER;
 use crate::lab::system_with;
-use crate::policy::Runbook;
-use crate::trial::{Measured, PAUSE};
-use crate::{FOLDER, invariants, misconceptions};
+use crate::model::policy::Runbook;
+use crate::verdicts::trial::{Measured, PAUSE};
+use crate::verdicts::{invariants, misconceptions};
 use design_kit::experiment::ScenarioSpec;
 use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;

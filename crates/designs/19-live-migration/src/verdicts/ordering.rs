@@ -7,8 +7,9 @@ mod progress;
 mod search;
 mod story;
 
-use crate::policy::Runbook;
-use crate::{FOLDER, limits};
+use crate::FOLDER;
+use crate::model::policy::Runbook;
+use crate::verdicts::limits;
 use design_kit::invariants::Violation;
 use judge::report::{ObjectiveResult, Scenario};
 use judge::verdict::{Kind, TestId, Verdict};

@@ -12,10 +12,12 @@ pub use objectives::Trial;
 pub(crate) use objectives::{COST, CUTOVER_TIME, FAILED, MISSING, PAUSE, ROLLBACK_TIME};
 pub(crate) use run::Run;
 
-use crate::comparison::Pair;
-use crate::policy::{Runbook, Step};
-use crate::system::{self, Ending, System};
-use crate::{FOLDER, limits, rules};
+use crate::FOLDER;
+use crate::lab::comparison::Pair;
+use crate::model::policy::{Runbook, Step};
+use crate::model::rules;
+use crate::model::system::{self, Ending, System};
+use crate::verdicts::limits;
 use design_kit::Comparison;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
@@ -60,7 +62,7 @@ impl Merge for Measured {
 
 impl Experiment for Measured {
     const FOLDER: &'static str = FOLDER;
-    const REACHED: &'static str = include_str!("../reached.toml");
+    const REACHED: &'static str = include_str!("../../reached.toml");
     const INITIAL_RUNS: u64 = 1;
     const MAX_RUNS: u64 = 1;
     const IS_DETERMINISTIC: bool = true;

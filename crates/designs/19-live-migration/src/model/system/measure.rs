@@ -1,7 +1,7 @@
 //! What a run records, and the results that follow from it.
 
 use super::{Command, Db, Part, SERVERS};
-use crate::policy::Step;
+use crate::model::policy::Step;
 use sim::Time;
 
 /// The system at one moment, after the operator has acted. Servers and databases stay that way until the next sample.

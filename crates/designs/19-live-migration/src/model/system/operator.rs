@@ -5,7 +5,7 @@ use super::{
     BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Command, DEPLOY_DURATION, Db, Ending, Entry, Event, HORIZON, IMPORT_ROWS,
     MAX_ATTEMPTS, Outcome, Part, ROWS, Routing, SERVERS, STEP_DURATION, Script, System, TTL,
 };
-use crate::policy::{Side, Step};
+use crate::model::policy::{Side, Step};
 use sim::{Cx, Health, Id, NodeView, Time};
 use std::collections::VecDeque;
 

@@ -1,6 +1,6 @@
 //! A runbook as the model executes it. The lab's runbooks can also deploy dual writes, which a learner's can't.
 
-use crate::policy::{Runbook, Side, Step};
+use crate::model::policy::{Runbook, Side, Step};
 use sim::Time;
 use std::ops::{Index, IndexMut};
 

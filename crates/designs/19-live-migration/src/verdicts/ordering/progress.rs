@@ -2,8 +2,8 @@
 //!
 //! Time counts only towards the TTL and a connection's lifetime, and every step is as quick as it can be.
 
-use crate::policy::{Runbook, Side, Step};
-use crate::system::{BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Db, HORIZON, Part, STEP_DURATION, TTL};
+use crate::model::policy::{Runbook, Side, Step};
+use crate::model::system::{BETWEEN_ATTEMPTS, CONNECTION_LIFETIME, Db, HORIZON, Part, STEP_DURATION, TTL};
 use sim::Time;
 
 /// Something that the operator does.

@@ -9,8 +9,8 @@
 //!   attempts soon start from a state that has been searched already.
 
 use super::progress::{Action, Progress};
-use crate::policy::{Runbook, Step};
-use crate::system::Db;
+use crate::model::policy::{Runbook, Step};
+use crate::model::system::Db;
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -2,9 +2,9 @@
 
 use super::progress::Action;
 use super::search::{Counterexample, Loss, Move, State};
-use crate::policy::Step;
-use crate::system::{Db, Part};
-use crate::trial::describe::code;
+use crate::model::policy::Step;
+use crate::model::system::{Db, Part};
+use crate::verdicts::trial::describe::code;
 use design_kit::invariants::Violation;
 use figures::About;
 use figures::sequence::{Arrow, Code, Row, Sequence, Style};

@@ -1,8 +1,8 @@
 //! Says what happened in a run, without saying which steps would have prevented it.
 
 use super::Run;
-use crate::policy::Step;
-use crate::system::{Command, Db, Ending, Event, MAX_ATTEMPTS, Part, RETRY_FOR, Sample};
+use crate::model::policy::Step;
+use crate::model::system::{Command, Db, Ending, Event, MAX_ATTEMPTS, Part, RETRY_FOR, Sample};
 use design_kit::example::duration;
 use design_kit::format::{counted, list};
 

@@ -2,8 +2,8 @@
 
 use super::describe::{code, database, field, servers, writes};
 use super::{COST, CUTOVER_TIME, FAILED, Gap, Handover, MISSING, PAUSE, Run};
-use crate::policy::Step;
-use crate::system::{self, Command, Db, Ending, Entry, Fault, Part, RETRY_FOR, SERVERS, Sample, hours};
+use crate::model::policy::Step;
+use crate::model::system::{self, Command, Db, Ending, Entry, Fault, Part, RETRY_FOR, SERVERS, Sample, hours};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::trial::Objective;

@@ -1,8 +1,8 @@
 //! Works out where a run's missing writes came from.
 
 use super::Run;
-use crate::policy::{Side, Step};
-use crate::system::{Command, Db, Entry, Event, Part, Sample};
+use crate::model::policy::{Side, Step};
+use crate::model::system::{Command, Db, Entry, Event, Part, Sample};
 use sim::Time;
 
 /// A cutover or rollback whose target took writes.

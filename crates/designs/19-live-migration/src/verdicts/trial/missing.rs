@@ -2,7 +2,7 @@
 
 use super::describe::{database, field, writes};
 use super::{Gap, Handover};
-use crate::system::Db;
+use crate::model::system::Db;
 use design_kit::example::duration;
 use design_kit::format::{counted, list};
 use sim::Time;

@@ -1,7 +1,7 @@
 //! The objectives that tests can set limits on.
 
 use super::{Evidence, Measured, Run};
-use crate::system::{HORIZON, in_hours};
+use crate::model::system::{HORIZON, in_hours};
 use design_kit::Axis;
 use design_kit::example::duration;
 use design_kit::format::{counted, grouped};

@@ -1,8 +1,8 @@
 //! Finds the moments in a run that explain a failure.
 
 use super::{CUTOVER_TIME, ROLLBACK_TIME};
-use crate::policy::{Side, Step};
-use crate::system::{
+use crate::model::policy::{Side, Step};
+use crate::model::system::{
     BETWEEN_ATTEMPTS, Command, Db, Ending, Entry, Event, Fault, NORMAL_LAG, Outcome, Part, SERVERS, Sample, System,
 };
 use design_kit::trial::Objective;

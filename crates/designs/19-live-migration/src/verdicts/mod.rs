@@ -1,0 +1,11 @@
+//! The exercise's steps, and how their answers are run, judged and explained.
+
+pub mod attack;
+pub mod calculate;
+mod invariants;
+mod limits;
+mod misconceptions;
+pub mod operate;
+pub mod ordering;
+pub mod predict;
+pub mod trial;
