@@ -12,6 +12,7 @@
 //! | The test cases of a calculate step | [`formula::Case`] |
 //! | How a choose or operate step runs an answer | [`experiment::Experiment`], [`trial::Scenario`] |
 //! | An objective or a misconception | [`trial::Metric`], [`trial::Misconception`] |
+//! | The methods that set limits in a test | [`define_trial!`] |
 //! | A choose step, and the settings that can cause its failures | [`trial::ChoiceScenario`], [`trial::Setting`] |
 //! | A test on made-up inputs or generated faults | [`invariants::Invariants`], [`invariants::search`] |
 //! | Where a failing run departs from a passing one | [`divergence::Series`] |

@@ -20,7 +20,6 @@ use judge::replay::Lab;
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
 use sim::Time;
-use std::ops::Deref;
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Totals>;
@@ -230,26 +229,21 @@ static BAD_HOUR_READS_P99: Metric<Totals, Time> = Metric {
     ..READS_P99
 };
 
-/// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Totals>);
+design_kit::define_trial! {
+    /// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Totals);
 
-impl Trial {
     /// The price of the pod, including its share of the software.
-    pub fn price(self, bound: Bound<Dollars>) -> Self {
-        Self(self.0.require(&PRICE, bound))
-    }
+    fn price(Bound<Dollars>) = PRICE;
 
     /// The percentage of reads that find a replica on a machine that is up.
-    pub fn readable(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&READABLE, bound))
-    }
+    fn readable(Bound<Percent>) = READABLE;
 
     /// The percentage of photos that still have a replica after machines are lost permanently.
-    pub fn photos_left(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&PHOTOS_LEFT, bound))
-    }
+    fn photos_left(Bound<Percent>) = PHOTOS_LEFT;
+}
 
+impl Trial {
     /// p99 read latency, measured at the store.
     pub fn reads_p99(self, bound: Bound<Time>) -> Self {
         let metric = if self.satisfies(is_bad_hour) {
@@ -258,19 +252,5 @@ impl Trial {
             &READS_P99
         };
         Self(self.0.require(metric, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Totals>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Totals>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Totals>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
     }
 }

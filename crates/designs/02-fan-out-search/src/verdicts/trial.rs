@@ -23,7 +23,6 @@ use judge::replay::Lab;
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
 use sim::{Stream, Time, ms};
-use std::ops::Deref;
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;
@@ -343,37 +342,16 @@ pub(crate) static COMPLETE_RESPONSES: Metric<Measured, Percent> = Metric {
     phrase: "of responses were complete",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// Hedged requests, as a percentage of original requests.
-    pub fn extra_requests(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&EXTRA_REQUESTS, bound))
-    }
+    fn extra_requests(Bound<Percent>) = EXTRA_REQUESTS;
 
     /// The time within which 99% of queries get a response, whether complete or partial.
-    pub fn p99_latency(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&P99_LATENCY, bound))
-    }
+    fn p99_latency(Bound<Time>) = P99_LATENCY;
 
     /// The percentage of responses that include results from every shard.
-    pub fn complete_responses(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&COMPLETE_RESPONSES, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn complete_responses(Bound<Percent>) = COMPLETE_RESPONSES;
 }

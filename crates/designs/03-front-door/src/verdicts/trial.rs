@@ -23,7 +23,6 @@ use judge::trial::Unfit;
 use judge::{Bound, Percent};
 use sim::Time;
 use std::cell::Cell;
-use std::ops::Deref;
 use std::rc::Rc;
 
 /// A scenario and its pooled measurements.
@@ -318,47 +317,22 @@ pub(crate) static LEAST_USED_SHARE: Metric<Measured, Percent> = Metric {
     phrase: "of the last 10 s of successful requests went to the least-used server",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of requests that return an error or time out.
-    pub fn error_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ERROR_RATE, bound))
-    }
+    fn error_rate(Bound<Percent>) = ERROR_RATE;
 
     /// The percentage of requests that succeed within the timeout.
-    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&SUCCESS_RATE, bound))
-    }
+    fn success_rate(Bound<Percent>) = SUCCESS_RATE;
 
     /// The percentage of requests that are sent to no server, because every weight is 0.
-    pub fn rejection_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&REJECTION_RATE, bound))
-    }
+    fn rejection_rate(Bound<Percent>) = REJECTION_RATE;
 
     /// The least-used server's share of the successful requests in the last 10 s of the run. An equal share is 5%.
-    pub fn least_used_share(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&LEAST_USED_SHARE, bound))
-    }
+    fn least_used_share(Bound<Percent>) = LEAST_USED_SHARE;
 
     /// The p99 latency of successful requests.
-    pub fn latency_p99(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&LATENCY_P99, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn latency_p99(Bound<Time>) = LATENCY_P99;
 }

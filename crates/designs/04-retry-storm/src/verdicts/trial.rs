@@ -26,7 +26,6 @@ use judge::replay::Lab;
 use judge::{Bound, Percent};
 use sim::parts::Merge;
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// The system that an answer is tested in.
 #[derive(Clone, Debug)]
@@ -418,46 +417,33 @@ pub(crate) static WORST_WINDOW: Metric<Measured, Percent> = Metric {
 static SUCCESS_RATE_AS_PERFORMANCE: Metric<Measured, Percent> =
     Metric { objective: Objective { axis: Axis::Performance, ..SUCCESS_RATE.objective }, ..SUCCESS_RATE };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// p99 latency: the time within which 99% of successful requests complete.
-    pub fn latency_p99(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&LATENCY_P99, bound))
-    }
+    fn latency_p99(Bound<Time>) = LATENCY_P99;
 
     /// Retries as a percentage of requests.
-    pub fn retry_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&RETRY_RATE, bound))
-    }
+    fn retry_rate(Bound<Percent>) = RETRY_RATE;
 
     /// Attempts sent per incoming request in the worst 5 s window, including retries of earlier requests.
-    pub fn peak_amplification(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&PEAK_AMPLIFICATION, bound))
-    }
+    fn peak_amplification(Bound<f64>) = PEAK_AMPLIFICATION;
 
     /// Time from the end of the fault until the success rate stays at 99% or more in every 5 s window.
-    pub fn recovery_time(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&RECOVERY_TIME, bound))
-    }
+    fn recovery_time(Bound<Time>) = RECOVERY_TIME;
 
     /// The percentage of requests for healthy shards that the policy rejected without sending an attempt.
-    pub fn healthy_requests_rejected(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&HEALTHY_REQUESTS_REJECTED, bound))
-    }
+    fn healthy_requests_rejected(Bound<Percent>) = HEALTHY_REQUESTS_REJECTED;
 
     /// The percentage of requests after the first 5 s that the policy rejected without sending an attempt.
-    pub fn rejected_after_warm_up(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&REJECTED_AFTER_WARM_UP, bound))
-    }
+    fn rejected_after_warm_up(Bound<Percent>) = REJECTED_AFTER_WARM_UP;
 
     /// The success rate in the worst 5 s window, which is what the brief's SLO limits.
-    pub fn worst_window_success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&WORST_WINDOW, bound))
-    }
+    fn worst_window_success_rate(Bound<Percent>) = WORST_WINDOW;
+}
 
+impl Trial {
     /// The percentage of requests that get a response while the user is still waiting. If the only fault is lost
     /// attempts, it counts as a performance objective.
     pub fn success_rate(self, bound: Bound<Percent>) -> Self {
@@ -471,19 +457,5 @@ impl Trial {
             &SUCCESS_RATE
         };
         Self(self.0.require(metric, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
     }
 }

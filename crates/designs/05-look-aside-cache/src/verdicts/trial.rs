@@ -23,7 +23,6 @@ use judge::replay::Lab;
 use judge::{Bound, Percent};
 use sim::parts::Merge;
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;
@@ -306,57 +305,28 @@ pub(crate) static SUCCESS_AFTER_OUTAGE: Metric<Measured, Percent> = Metric {
     phrase: "of requests in the last 9 s succeeded",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of requests that get a result within the 1 s timeout.
-    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&SUCCESS_RATE, bound))
-    }
+    fn success_rate(Bound<Percent>) = SUCCESS_RATE;
 
     /// Time until the success rate stays at 99% or more in every 5 s window.
-    pub fn recovery_time(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&RECOVERY_TIME, bound))
-    }
+    fn recovery_time(Bound<Time>) = RECOVERY_TIME;
 
     /// The percentage of responses that are more than 10 s stale.
-    pub fn stale_responses(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&STALE_RESPONSES, bound))
-    }
+    fn stale_responses(Bound<Percent>) = STALE_RESPONSES;
 
     /// Database queries per 100 requests.
-    pub fn queries(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&QUERIES, bound))
-    }
+    fn queries(Bound<f64>) = QUERIES;
 
     /// The percentage of queries that are sent while another for the same key is in flight.
-    pub fn duplicate_queries(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&DUPLICATE_QUERIES, bound))
-    }
+    fn duplicate_queries(Bound<Percent>) = DUPLICATE_QUERIES;
 
     /// The percentage of responses that are more than 10 s stale, from 10 s after the database recovers.
-    pub fn stale_after_outage(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&STALE_AFTER_OUTAGE, bound))
-    }
+    fn stale_after_outage(Bound<Percent>) = STALE_AFTER_OUTAGE;
 
     /// The percentage of requests that succeed, from 10 s after the database recovers.
-    pub fn success_after_outage(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&SUCCESS_AFTER_OUTAGE, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn success_after_outage(Bound<Percent>) = SUCCESS_AFTER_OUTAGE;
 }

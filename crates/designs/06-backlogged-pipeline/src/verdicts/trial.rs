@@ -23,7 +23,6 @@ use judge::replay::Lab;
 use judge::{Bound, Percent};
 use sim::Time;
 use sim::parts::Merge;
-use std::ops::Deref;
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;
@@ -282,57 +281,28 @@ pub(crate) static LONGEST_INVOICE_WAIT: Metric<Measured, Time> = Metric {
     phrase: "was the longest wait of an invoice",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of notifications sent before they expire.
-    pub fn notifications_on_time(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&NOTIFICATIONS_ON_TIME, bound))
-    }
+    fn notifications_on_time(Bound<Percent>) = NOTIFICATIONS_ON_TIME;
 
     /// The percentage of invoices sent within 2 hours.
-    pub fn invoices_within_slo(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&INVOICES_WITHIN_SLO, bound))
-    }
+    fn invoices_within_slo(Bound<Percent>) = INVOICES_WITHIN_SLO;
 
     /// The percentage of notifications discarded at least 5 minutes before they would have expired.
-    pub fn discarded_early(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&DISCARDED_EARLY, bound))
-    }
+    fn discarded_early(Bound<Percent>) = DISCARDED_EARLY;
 
     /// The percentage of the work that is spent on expired messages.
-    pub fn wasted_work(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&WASTED_WORK, bound))
-    }
+    fn wasted_work(Bound<Percent>) = WASTED_WORK;
 
     /// The mean number of invoices per run that are discarded.
-    pub fn invoices_lost(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&INVOICES_LOST, bound))
-    }
+    fn invoices_lost(Bound<f64>) = INVOICES_LOST;
 
     /// The percentage of notifications on time, among those enqueued after the first 90 minutes of the incident.
-    pub fn on_time_afterwards(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ON_TIME_AFTERWARDS, bound))
-    }
+    fn on_time_afterwards(Bound<Percent>) = ON_TIME_AFTERWARDS;
 
     /// The median latency of the notifications that are sent, including late ones.
-    pub fn median_latency(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&MEDIAN_LATENCY, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn median_latency(Bound<Time>) = MEDIAN_LATENCY;
 }

@@ -26,7 +26,6 @@ use judge::replay::Lab;
 use judge::{Bound, pool};
 use sim::parts::Merge;
 use sim::{Time, ms, secs};
-use std::ops::Deref;
 use std::sync::Arc;
 
 /// In a one-way partition, the East accepts writes until the next heartbeat tells it of the promotion.
@@ -438,16 +437,30 @@ pub(crate) static PAGE_LATENCY: Metric<Measured, Time> = Metric {
     phrase: "page latency at the end of the run",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
+
+    /// Write downtime per run. Each second is weighted by the share of writes that fail.
+    fn write_downtime(Bound<Time>) = DOWNTIME;
+
+    /// The longest time, in any run, for which both coasts accepted writes.
+    fn both_coasts(Bound<Time>) = BOTH_COASTS;
+
+    /// The number of times per run that a freeze stopped the primary.
+    fn freezes(Bound<f64>) = FREEZES;
+
+    /// The number of times per run that the primary changed. This is a cost, because each change needs a manual repair.
+    fn promotions(Bound<f64>) = PROMOTIONS;
+
+    /// Repair time per run, in hours.
+    fn repair(Bound<Hours>) = REPAIR;
+
+    /// Mean page latency across both coasts in the last 10 s of a run. If no primary responds, any limit is missed.
+    fn page_latency(Bound<Time>) = PAGE_LATENCY;
+}
 
 impl Trial {
-    /// Write downtime per run. Each second is weighted by the share of writes that fail.
-    pub fn write_downtime(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&DOWNTIME, bound))
-    }
-
     /// Stranded writes per run: writes that were acknowledged but are missing from the surviving history.
     pub fn stranded(self, bound: Bound<u32>) -> Self {
         let must_ride_out = self.satisfies(|e| e.scenario.system.must_ride_out);
@@ -457,44 +470,5 @@ impl Trial {
             &STRANDED
         };
         Self(self.0.require(metric, bound))
-    }
-
-    /// The longest time, in any run, for which both coasts accepted writes.
-    pub fn both_coasts(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&BOTH_COASTS, bound))
-    }
-
-    /// The number of times per run that a freeze stopped the primary.
-    pub fn freezes(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&FREEZES, bound))
-    }
-
-    /// The number of times per run that the primary changed. This is a cost, because each change needs a manual repair.
-    pub fn promotions(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&PROMOTIONS, bound))
-    }
-
-    /// Repair time per run, in hours.
-    pub fn repair(self, bound: Bound<Hours>) -> Self {
-        Self(self.0.require(&REPAIR, bound))
-    }
-
-    /// Mean page latency across both coasts in the last 10 s of a run. If no primary responds, any limit is missed.
-    pub fn page_latency(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&PAGE_LATENCY, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
     }
 }

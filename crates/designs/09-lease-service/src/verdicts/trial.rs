@@ -20,7 +20,6 @@ use design_kit::trial::{Metric, Objective};
 use judge::{Bound, Percent};
 use sim::Time;
 use sim::parts::{Merge, ratio};
-use std::ops::Deref;
 
 pub use crate::verdicts::probes::Probes;
 
@@ -172,38 +171,17 @@ pub(crate) static INCIDENTS_WITH_ORDERS: Metric<Measured, Percent> = Metric {
     phrase: "of incidents had an order without the lease",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of incidents in which the store accepted a former holder's write after a new holder had read the
     /// list.
-    pub fn corrupted(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&CORRUPTED, bound))
-    }
+    fn corrupted(Bound<Percent>) = CORRUPTED;
 
     /// Mean time per incident during which neither worker wrote the list.
-    pub fn downtime(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&DOWNTIME, bound))
-    }
+    fn downtime(Bound<Time>) = DOWNTIME;
 
     /// Mean number of orders per incident that a worker sent while the other worker held the lease.
-    pub fn orders_without_the_lease(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&ORDERS_WITHOUT_LEASE, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn orders_without_the_lease(Bound<f64>) = ORDERS_WITHOUT_LEASE;
 }

@@ -27,7 +27,6 @@ use judge::trial::Unfit;
 use sim::Time;
 use sim::parts::Merge;
 use std::cell::RefCell;
-use std::ops::Deref;
 use std::rc::Rc;
 
 /// The answer under test: settings, and optionally a policy that overrides how writes are accepted and leaders elected.
@@ -339,47 +338,22 @@ pub(crate) static MEDIAN: Metric<Measured, Time> = Metric {
     phrase: "median ack latency",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// Records per run that were acknowledged but are not in the log at the end.
-    pub fn lost(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&LOST, bound))
-    }
+    fn lost(Bound<f64>) = LOST;
 
     /// Records per run that the producer gave up on. They may or may not be in the log.
-    pub fn timed_out(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&TIMED_OUT, bound))
-    }
+    fn timed_out(Bound<f64>) = TIMED_OUT;
 
     /// Records per run that appear in the log more than once.
-    pub fn duplicated(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&DUPLICATED, bound))
-    }
+    fn duplicated(Bound<f64>) = DUPLICATED;
 
     /// The number of replicas that you pay for.
-    pub fn replicas(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&REPLICAS, bound))
-    }
+    fn replicas(Bound<f64>) = REPLICAS;
 
     /// Median acknowledgement latency.
-    pub fn median(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&MEDIAN, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn median(Bound<Time>) = MEDIAN;
 }

@@ -14,7 +14,6 @@ use design_kit::{Axis, Comparison};
 use judge::replay::Lab;
 use judge::{Bound, Percent, percent};
 use sim::parts::ratio;
-use std::ops::Deref;
 
 /// The key of the orders scenario that has no large shop.
 pub(crate) const SMALL_SHOPS: &str = "small shops";
@@ -209,37 +208,16 @@ pub(crate) static SHARDS_QUERIED: Metric<Totals, f64> = Metric {
     phrase: "shards queried per request",
 };
 
-/// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Totals>);
+design_kit::define_trial! {
+    /// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Totals);
 
-impl Trial {
     /// The percentage of requests that get a response within 1 s.
-    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&SUCCESS_RATE, bound))
-    }
+    fn success_rate(Bound<Percent>) = SUCCESS_RATE;
 
     /// The number of days you pay for the third shard.
-    pub fn third_shard_days(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&THIRD_SHARD_DAYS, bound))
-    }
+    fn third_shard_days(Bound<f64>) = THIRD_SHARD_DAYS;
 
     /// The average number of shards that a request queries.
-    pub fn shards_queried(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&SHARDS_QUERIED, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Totals>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Totals>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Totals>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn shards_queried(Bound<f64>) = SHARDS_QUERIED;
 }

@@ -18,7 +18,6 @@ use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison, journal};
 use judge::{Bound, Percent};
 use sim::parts::{Merge, ratio};
-use std::ops::Deref;
 use std::slice;
 
 /// A scenario and its pooled measurements.
@@ -209,47 +208,22 @@ pub(crate) static UNRESOLVED: Metric<Measured, Percent> = Metric {
     phrase: "of orders were still pending five minutes after recovery",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of orders that were charged more than once.
-    pub fn repeated_charges(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&REPEATED, bound))
-    }
+    fn repeated_charges(Bound<Percent>) = REPEATED;
 
     /// The percentage of orders that ended with the wrong status.
-    pub fn wrong_status(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&MISMATCHED, bound))
-    }
+    fn wrong_status(Bound<Percent>) = MISMATCHED;
 
     /// The percentage of shoppers that were charged more than once.
-    pub fn double_charged_shoppers(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&DOUBLE_CHARGED, bound))
-    }
+    fn double_charged_shoppers(Bound<Percent>) = DOUBLE_CHARGED;
 
     /// The percentage of shoppers that were left with no order.
-    pub fn lost_sales(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&LOST_SALES, bound))
-    }
+    fn lost_sales(Bound<Percent>) = LOST_SALES;
 
     /// The percentage of orders that were still pending five minutes after recovery.
-    pub fn unresolved(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&UNRESOLVED, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn unresolved(Bound<Percent>) = UNRESOLVED;
 }

@@ -25,7 +25,6 @@ use judge::{Bound, Percent};
 use sim::parts::Merge;
 use sim::{Stream, Time};
 use std::cell::RefCell;
-use std::ops::Deref;
 use std::rc::Rc;
 
 /// The random stream that picks the first incident.
@@ -276,33 +275,14 @@ static OVERLOAD_SHORTFALL: Metric<Measured, f64> = Metric {
     phrase: "was the largest shortfall in requests on time, against the reference policy,",
 };
 
-/// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The lowest percentage of requests on time, among the incidents that the fleet has the capacity for.
-    pub fn on_time_within_capacity(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ON_TIME_WITHIN_CAPACITY, bound))
-    }
+    fn on_time_within_capacity(Bound<Percent>) = ON_TIME_WITHIN_CAPACITY;
 
     /// The most percentage points by which the share of requests on time is below the reference policy's, among the
     /// other incidents.
-    pub fn overload_shortfall(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&OVERLOAD_SHORTFALL, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn overload_shortfall(Bound<f64>) = OVERLOAD_SHORTFALL;
 }

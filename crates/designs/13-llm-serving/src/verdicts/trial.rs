@@ -24,7 +24,6 @@ use judge::{Bound, Percent};
 use signatures::cause_of;
 use sim::parts::{Merge, ratio};
 use sim::{Stream, secs};
-use std::ops::Deref;
 
 /// The random stream that picks when a fault begins.
 const TIMING_STREAM: u64 = 13_001;
@@ -265,47 +264,22 @@ pub(crate) static STARVED_TENANTS: Metric<Measured, f64> = Metric {
     phrase: "was the number of starved tenants (under 10% of requests on time)",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of all requests that complete, with a first token within 2 s.
-    pub fn on_time(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ON_TIME, bound))
-    }
+    fn on_time(Bound<Percent>) = ON_TIME;
 
     /// The percentage of completed requests whose prefix had to be processed.
-    pub fn miss_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&MISS_RATE, bound))
-    }
+    fn miss_rate(Bound<Percent>) = MISS_RATE;
 
     /// The percentage of all requests that are admitted, but wait more than 2 s for a first token.
-    pub fn late(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&LATE, bound))
-    }
+    fn late(Bound<Percent>) = LATE;
 
     /// The percentage of all requests that are rejected while no request is waiting on any replica.
-    pub fn early_rejections(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&EARLY_REJECTIONS, bound))
-    }
+    fn early_rejections(Bound<Percent>) = EARLY_REJECTIONS;
 
     /// The mean number of tenants that send at least ten requests, and have fewer than 10% of them on time.
-    pub fn starved_tenants(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&STARVED_TENANTS, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn starved_tenants(Bound<f64>) = STARVED_TENANTS;
 }

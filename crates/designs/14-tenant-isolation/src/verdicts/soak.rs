@@ -25,7 +25,6 @@ use judge::{Bound, Percent};
 use sim::parts::{Merge, ratio};
 use sim::{Stream, Time, secs};
 use std::collections::BTreeMap;
-use std::ops::Deref;
 
 /// The time from the start of one incident to the start of the next.
 const INTERVAL: Time = secs(3_600);
@@ -291,42 +290,19 @@ static DEGRADED_TENANTS: Metric<Measured, Percent> = Metric {
     phrase: "of regular tenants had a success rate below 95%, with enough capacity and no flood,",
 };
 
-/// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy in the soak test. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The regular tenants' lowest success rate, among the incidents that the fleet has the capacity for.
-    pub fn success_rate_within_capacity(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&SUCCESS_RATE_WITHIN_CAPACITY, bound))
-    }
+    fn success_rate_within_capacity(Bound<Percent>) = SUCCESS_RATE_WITHIN_CAPACITY;
 
     /// The most percentage points by which their success rate is below the achievable one, among the other incidents.
-    pub fn crash_shortfall(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&CRASH_SHORTFALL, bound))
-    }
+    fn crash_shortfall(Bound<f64>) = CRASH_SHORTFALL;
 
     /// Successful requests per second, for the new tenant that had the fewest in any flood.
-    pub fn new_tenant_goodput(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&NEW_TENANT_GOODPUT, bound))
-    }
+    fn new_tenant_goodput(Bound<f64>) = NEW_TENANT_GOODPUT;
 
     /// The highest percentage of tenants whose own success rate is below 95%, with enough capacity and no flood.
-    pub fn degraded_tenants(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&DEGRADED_TENANTS, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn degraded_tenants(Bound<Percent>) = DEGRADED_TENANTS;
 }

@@ -256,57 +256,28 @@ pub(crate) static NEW_TENANT_SUCCESS_RATE: Metric<Measured, Percent> = Metric {
     phrase: "of the new tenant's requests succeeded",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of the regular tenants' requests that get a response within the timeout.
-    pub fn success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&SUCCESS_RATE, bound))
-    }
+    fn success_rate(Bound<Percent>) = SUCCESS_RATE;
 
     /// The percentage of regular tenants whose own success rate is below 99%.
-    pub fn tenants_missing_slo(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&MISSING_SLO, bound))
-    }
+    fn tenants_missing_slo(Bound<Percent>) = MISSING_SLO;
 
     /// The mean number of regular tenants that keep a healthy worker, but have a success rate below 40%.
-    pub fn starved_tenants(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&STARVED_TENANTS, bound))
-    }
+    fn starved_tenants(Bound<f64>) = STARVED_TENANTS;
 
     /// The p99 latency of the regular tenants' successful requests.
-    pub fn p99_latency(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&P99_LATENCY, bound))
-    }
+    fn p99_latency(Bound<Time>) = P99_LATENCY;
 
     /// The mean number of workers that crash in a run.
-    pub fn crashed_workers(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&CRASHED_WORKERS, bound))
-    }
+    fn crashed_workers(Bound<f64>) = CRASHED_WORKERS;
 
     /// Successful requests per second, for the new tenant that had the fewest.
-    pub fn new_tenant_goodput(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&NEW_TENANT_GOODPUT, bound))
-    }
+    fn new_tenant_goodput(Bound<f64>) = NEW_TENANT_GOODPUT;
 
     /// The percentage of the new tenant's requests that get a response within the timeout.
-    pub fn new_tenant_success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&NEW_TENANT_SUCCESS_RATE, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn new_tenant_success_rate(Bound<Percent>) = NEW_TENANT_SUCCESS_RATE;
 }

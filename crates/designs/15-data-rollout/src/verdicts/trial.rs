@@ -23,7 +23,6 @@ use judge::{Bound, Percent};
 use sim::Time;
 use sim::parts::Merge;
 use std::cell::Cell;
-use std::ops::Deref;
 use std::rc::Rc;
 
 /// A scenario and its pooled measurements.
@@ -359,57 +358,28 @@ pub(crate) static MISSED_DEADLINE: Metric<Measured, Percent> = Metric {
     phrase: "of rollouts were not complete within 24 h",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(pub(crate) design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// Requests that fail because of the change, in fleet-minutes.
-    pub fn harm(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&HARM, bound))
-    }
+    fn harm(Bound<f64>) = HARM;
 
     /// The number of machines that had to be repaired by hand.
-    pub fn manual_repairs(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&MANUAL_REPAIRS, bound))
-    }
+    fn manual_repairs(Bound<f64>) = MANUAL_REPAIRS;
 
     /// How long the kill switch blocked all new data.
-    pub fn data_freeze(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&DATA_FREEZE, bound))
-    }
+    fn data_freeze(Bound<Time>) = DATA_FREEZE;
 
     /// How long the kill switch blocked all new data although the change had crashed no machine.
-    pub fn avoidable_freeze(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&AVOIDABLE_FREEZE, bound))
-    }
+    fn avoidable_freeze(Bound<Time>) = AVOIDABLE_FREEZE;
 
     /// Mean time until the change reached every machine.
-    pub fn rollout_time(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&ROLLOUT_TIME, bound))
-    }
+    fn rollout_time(Bound<Time>) = ROLLOUT_TIME;
 
     /// The percentage of good changes that had not reached every machine after 24 h, including those that were stopped.
-    pub fn missed_deadline(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&MISSED_DEADLINE, bound))
-    }
+    fn missed_deadline(Bound<Percent>) = MISSED_DEADLINE;
 
     /// The percentage of good changes that were stopped.
-    pub fn good_changes_stopped(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&GOOD_CHANGES_STOPPED, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn good_changes_stopped(Bound<Percent>) = GOOD_CHANGES_STOPPED;
 }

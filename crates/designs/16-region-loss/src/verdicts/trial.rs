@@ -22,7 +22,6 @@ use design_kit::{Axis, Comparison};
 use judge::replay::Lab;
 use judge::{Bound, Percent};
 use sim::Time;
-use std::ops::Deref;
 use std::rc::Rc;
 
 /// A scenario and its pooled measurements.
@@ -285,47 +284,22 @@ pub(crate) static NEW_MACHINES: Metric<Measured, Percent> = Metric {
     phrase: "more machines on average",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// Minutes of downtime for users in the healthy regions.
-    pub fn healthy_region_downtime(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&HEALTHY_REGION_DOWNTIME, bound))
-    }
+    fn healthy_region_downtime(Bound<f64>) = HEALTHY_REGION_DOWNTIME;
 
     /// Mean latency for users in the healthy regions, in the slowest 15 minutes of a run.
-    pub fn healthy_region_latency(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&HEALTHY_REGION_LATENCY, bound))
-    }
+    fn healthy_region_latency(Bound<Time>) = HEALTHY_REGION_LATENCY;
 
     /// The percentage of the lost region's users who are served in the last ten minutes of a run.
-    pub fn users_restored(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&USERS_RESTORED, bound))
-    }
+    fn users_restored(Bound<Percent>) = USERS_RESTORED;
 
     /// Service-minutes lost. Three minutes of downtime for a third of the users is one service-minute.
-    pub fn minutes_lost(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&MINUTES_LOST, bound))
-    }
+    fn minutes_lost(Bound<f64>) = MINUTES_LOST;
 
     /// New machines paid for, averaged over the two hours, as a percentage of the surviving regions' original fleet.
-    pub fn new_machines(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&NEW_MACHINES, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn new_machines(Bound<Percent>) = NEW_MACHINES;
 }

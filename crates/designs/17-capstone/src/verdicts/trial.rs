@@ -17,7 +17,6 @@ use judge::replay::Lab;
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Totals>;
@@ -327,32 +326,25 @@ static OUTAGE_READS_P99: Metric<Totals, Time> = Metric {
     ..READS_P99
 };
 
-/// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Totals>);
+design_kit::define_trial! {
+    /// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Totals);
 
-impl Trial {
     /// The monthly bill, as a percentage of the bill for B as proposed. A limit in dollars would give away a worksheet
     /// answer.
-    pub fn bill_relative_to_b(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&BILL, bound))
-    }
+    fn bill_relative_to_b(Bound<Percent>) = BILL;
 
     /// p99 visibility lag: the time from a scan's acknowledgement until readers can see it.
-    pub fn visibility_lag(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&VISIBILITY_LAG, bound))
-    }
+    fn visibility_lag(Bound<Time>) = VISIBILITY_LAG;
 
     /// The percentage of reads that succeed.
-    pub fn read_success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&READ_SUCCESS_RATE, bound))
-    }
+    fn read_success_rate(Bound<Percent>) = READ_SUCCESS_RATE;
 
     /// The percentage of scans that are acknowledged.
-    pub fn acknowledged(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ACKNOWLEDGED, bound))
-    }
+    fn acknowledged(Bound<Percent>) = ACKNOWLEDGED;
+}
 
+impl Trial {
     /// p99 latency of the reads that succeed.
     pub fn reads_p99(self, bound: Bound<Time>) -> Self {
         let metric = if self.satisfies(has_fault) {
@@ -361,19 +353,5 @@ impl Trial {
             &READS_P99
         };
         Self(self.0.require(metric, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Totals>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Totals>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Totals>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
     }
 }

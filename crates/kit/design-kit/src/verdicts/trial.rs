@@ -5,6 +5,7 @@
 mod behaviour;
 mod cause;
 mod choice;
+mod define;
 mod example;
 mod measurement;
 mod metric;

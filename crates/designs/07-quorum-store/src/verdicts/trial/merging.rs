@@ -18,7 +18,6 @@ use design_kit::trial::{Metric, Objective};
 use judge::replay::Lab;
 use judge::{Bound, Percent};
 use sim::Time;
-use std::ops::Deref;
 
 pub use super::probes::Probes;
 
@@ -196,42 +195,19 @@ pub(crate) static REPAIRS: Metric<Measured, Percent> = Metric {
     phrase: "repair rate (repairs per 100 reads)",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The percentage of added items that are missing at the end, excluding items that someone removed.
-    pub fn items_lost(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ITEMS_LOST, bound))
-    }
+    fn items_lost(Bound<Percent>) = ITEMS_LOST;
 
     /// The percentage of removed items that are present at the end.
-    pub fn items_resurrected(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&ITEMS_RESURRECTED, bound))
-    }
+    fn items_resurrected(Bound<Percent>) = ITEMS_RESURRECTED;
 
     /// The percentage of replicas that differ from the most complete replica at the end.
-    pub fn replicas_out_of_date(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&OUT_OF_DATE, bound))
-    }
+    fn replicas_out_of_date(Bound<Percent>) = OUT_OF_DATE;
 
     /// The number of repairs, as a percentage of the number of reads.
-    pub fn repairs_per_read(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&REPAIRS, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn repairs_per_read(Bound<Percent>) = REPAIRS;
 }

@@ -16,7 +16,6 @@ use judge::replay::Lab;
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
 use sim::{Latencies, Time};
-use std::ops::Deref;
 
 /// The service that a scenario tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -353,52 +352,25 @@ pub(crate) static STORAGE: Metric<Measured, f64> = Metric {
     phrase: "stored",
 };
 
-/// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// An answer that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
 
-impl Trial {
     /// The p99.9 write latency.
-    pub fn writes_p999(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&WRITE_LATENCY, bound))
-    }
+    fn writes_p999(Bound<Time>) = WRITE_LATENCY;
 
     /// The p99.9 read latency.
-    pub fn reads_p999(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&READ_LATENCY, bound))
-    }
+    fn reads_p999(Bound<Time>) = READ_LATENCY;
 
     /// The percentage of reads that miss the preceding successful write.
-    pub fn stale_reads(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&STALE_READS, bound))
-    }
+    fn stale_reads(Bound<Percent>) = STALE_READS;
 
     /// The percentage of writes that succeed before the timeout.
-    pub fn write_success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&WRITE_SUCCESS, bound))
-    }
+    fn write_success_rate(Bound<Percent>) = WRITE_SUCCESS;
 
     /// The percentage of reads that succeed.
-    pub fn read_success_rate(self, bound: Bound<Percent>) -> Self {
-        Self(self.0.require(&READ_SUCCESS, bound))
-    }
+    fn read_success_rate(Bound<Percent>) = READ_SUCCESS;
 
     /// The total storage across all replicas, in GB.
-    pub fn stored_gb(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&STORAGE, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
-    }
+    fn stored_gb(Bound<f64>) = STORAGE;
 }

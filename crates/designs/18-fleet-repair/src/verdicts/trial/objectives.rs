@@ -7,7 +7,6 @@ use design_kit::trial::{Metric, Objective};
 use figures::number;
 use judge::{Bound, at_most};
 use sim::Time;
-use std::ops::Deref;
 
 /// Stands for zero. One shard in one run is far above it, even with the tolerance for noise.
 const NO_SHARDS: f64 = 0.01;
@@ -120,52 +119,29 @@ pub(crate) static REPAIRS: Metric<Measured, f64> = Metric {
     phrase: "repairs on average",
 };
 
-/// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
+
+    /// The mean time until every node that the incident struck has passed a check. Every run must get that far.
+    fn recovery_time(Bound<Time>) = RECOVERY_TIME;
+
+    /// The most nodes that are not serving at once.
+    fn peak_down(Bound<f64>) = PEAK_DOWN;
+
+    /// The total time for which nodes are not serving, in node-hours.
+    fn downtime(Bound<f64>) = DOWNTIME;
+
+    /// The number of replacements started.
+    fn replacements(Bound<f64>) = REPLACEMENTS;
+
+    /// The number of reboots and replacements started.
+    fn repairs(Bound<f64>) = REPAIRS;
+}
 
 impl Trial {
     /// No shard may lose all its replicas, in any run.
     pub fn no_lost_shards(self) -> Self {
         Self(self.0.require(&LOST_SHARDS, at_most(NO_SHARDS)))
-    }
-
-    /// The mean time until every node that the incident struck has passed a check. Every run must get that far.
-    pub fn recovery_time(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&RECOVERY_TIME, bound))
-    }
-
-    /// The most nodes that are not serving at once.
-    pub fn peak_down(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&PEAK_DOWN, bound))
-    }
-
-    /// The total time for which nodes are not serving, in node-hours.
-    pub fn downtime(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&DOWNTIME, bound))
-    }
-
-    /// The number of replacements started.
-    pub fn replacements(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&REPLACEMENTS, bound))
-    }
-
-    /// The number of reboots and replacements started.
-    pub fn repairs(self, bound: Bound<f64>) -> Self {
-        Self(self.0.require(&REPAIRS, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
     }
 }

@@ -8,7 +8,6 @@ use design_kit::format::{counted, grouped};
 use design_kit::trial::{Metric, Objective};
 use judge::{Bound, at_most};
 use sim::{Time, secs};
-use std::ops::Deref;
 
 fn time(e: &Evidence, measure: fn(&Run) -> Option<Time>) -> Time {
     e.run.as_ref().and_then(measure).unwrap_or(Time::MAX)
@@ -117,9 +116,22 @@ pub(crate) static COST: Metric<Measured, u64> = Metric {
     phrase: "spent",
 };
 
-/// A runbook that is being checked. Set limits on its objectives, then call `assert_passes`.
-#[must_use = "call `assert_passes`, or the test checks nothing"]
-pub struct Trial(design_kit::trial::Trial<Measured>);
+design_kit::define_trial! {
+    /// A runbook that is being checked. Set limits on its objectives, then call `assert_passes`.
+    pub struct Trial(Measured);
+
+    /// The time from the order until the rollback has finished and every server writes to the old database.
+    fn rollback_time(Bound<Time>) = ROLLBACK_TIME;
+
+    /// The writes that ran out of retries or were aborted.
+    fn failed_writes(Bound<u64>) = FAILED;
+
+    /// For how long writes are rejected, over all attempts. A second in which half are rejected counts as half.
+    fn total_pause(Bound<Time>) = PAUSE;
+
+    /// The dollars spent on the second database and any proxy.
+    fn cost(Bound<u64>) = COST;
+}
 
 impl Trial {
     /// Within ten days, the rows must be copied, and every server must then write to the new database.
@@ -130,39 +142,5 @@ impl Trial {
     /// A database must have every acknowledged write whenever it takes writes from clients.
     pub fn no_missing_writes(self) -> Self {
         Self(self.0.require(&MISSING, at_most(0)))
-    }
-
-    /// The time from the order until the rollback has finished and every server writes to the old database.
-    pub fn rollback_time(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&ROLLBACK_TIME, bound))
-    }
-
-    /// The writes that ran out of retries or were aborted.
-    pub fn failed_writes(self, bound: Bound<u64>) -> Self {
-        Self(self.0.require(&FAILED, bound))
-    }
-
-    /// For how long writes are rejected, over all attempts. A second in which half are rejected counts as half.
-    pub fn total_pause(self, bound: Bound<Time>) -> Self {
-        Self(self.0.require(&PAUSE, bound))
-    }
-
-    /// The dollars spent on the second database and any proxy.
-    pub fn cost(self, bound: Bound<u64>) -> Self {
-        Self(self.0.require(&COST, bound))
-    }
-}
-
-impl From<design_kit::trial::Trial<Measured>> for Trial {
-    fn from(trial: design_kit::trial::Trial<Measured>) -> Self {
-        Self(trial)
-    }
-}
-
-impl Deref for Trial {
-    type Target = design_kit::trial::Trial<Measured>;
-
-    fn deref(&self) -> &Self::Target {
-        &self.0
     }
 }
