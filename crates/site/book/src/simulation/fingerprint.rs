@@ -3,6 +3,9 @@
 //! A generated file's fingerprint covers the crates that produce it and their locked dependencies, but no other design.
 //! A module's also covers its cargo profile. Files are normalised before they are hashed, so editing a comment or
 //! rewrapping a line makes nothing stale. Modification times are never consulted.
+//!
+//! A design's lab and the cached results judge no answers, so their fingerprints skip each crate's `src/verdicts/`.
+//! `tests/verdicts.rs` checks that the remaining code uses nothing from those folders.
 
 mod crates;
 mod lock_file;
@@ -12,7 +15,7 @@ mod tests;
 
 use anyhow::Result;
 use cli_support::hash::fnv64;
-use crates::Crates;
+use crates::{Crates, Scope};
 use std::collections::BTreeMap;
 use std::path::Path;
 
@@ -26,6 +29,8 @@ const DRILLS: &str = "crates/analyser/drills";
 /// The `calculators` module contains this crate.
 const FEEDBACK: &str = "crates/kit/feedback";
 const LEDGER_ENTRIES: &str = "data/ledger";
+/// The folder, within a crate, of the code that only judges answers.
+const VERDICTS: &str = "src/verdicts";
 
 /// The fingerprint of each WebAssembly module, by name: `01`, `02`, …, `calculators`, `steps` and `system`.
 ///
@@ -35,8 +40,12 @@ pub(crate) fn labs(root: &Path) -> Result<BTreeMap<String, String>> {
     let mut crates = Crates::new(root)?;
     let profile = Some("wasm");
     let mut modules = crates.fingerprint_with_each_design(LABS, profile)?;
-    modules.insert("calculators".into(), crates.fingerprint([LABS, FEEDBACK], profile)?);
-    modules.insert("system".into(), crates.fingerprint([LABS, DRILLS], profile)?);
+    for (name, contents) in [("calculators", FEEDBACK), ("system", DRILLS)] {
+        modules.insert(
+            name.into(),
+            crates.fingerprint([LABS, contents], Scope::Everything, profile)?,
+        );
+    }
     modules.insert("steps".into(), steps(root, &mut crates)?);
     Ok(modules)
 }
@@ -45,7 +54,7 @@ pub(crate) fn labs(root: &Path) -> Result<BTreeMap<String, String>> {
 fn steps(root: &Path, crates: &mut Crates<'_>) -> Result<String> {
     let designs = crates.designs()?;
     let folders = designs.iter().map(|design| &*design.folder).chain([STEP_RUNNER]);
-    let mut hashes = crates.fingerprint(folders, Some("steps"))?;
+    let mut hashes = crates.fingerprint(folders, Scope::Everything, Some("steps"))?;
     let mut inputs = vec![format!("{STEP_RUNNER}/build"), format!("{LABS}/src/abi.rs")];
     for design in &designs {
         let exercise = design.folder.replacen(DESIGNS, "exercises", 1);
@@ -86,10 +95,7 @@ impl Snapshot {
         let mut crates = Crates::new(root)?;
         let designs = crates.fingerprint_with_each_design(LAB_RUNNER, None)?;
         let with_experiments = crates.designs_enabled_by(LEDGER)?;
-        let code = crates.fingerprint(
-            with_experiments.iter().map(|design| &*design.folder).chain([LEDGER]),
-            None,
-        )?;
+        let code = crates.fingerprint_with_designs(LEDGER, &with_experiments, None)?;
         let entries = normalise::hash_folder(root, LEDGER_ENTRIES)?;
         Ok(Self { designs, ledger: fnv64((code + &entries).as_bytes()) })
     }

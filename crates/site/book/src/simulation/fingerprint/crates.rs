@@ -4,7 +4,7 @@
 //! those for native targets, which only serve command-line front ends, because simulated code is the same everywhere.
 
 use super::lock_file::LockFile;
-use super::{DESIGNS, normalise};
+use super::{DESIGNS, VERDICTS, normalise};
 use anyhow::{Context, Result};
 use cli_support::hash::fnv64;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,12 +25,22 @@ pub(super) struct Crates<'a> {
 
 struct Crate {
     package: String,
-    /// Covers the sources, the parts of the manifest that affect the code, and the versions of `third_party`.
+    /// Covers the sources outside [`VERDICTS`], the parts of the manifest that affect the code, and the versions of
+    /// `third_party`.
     hash: String,
+    /// Covers the sources in [`VERDICTS`].
+    verdicts_hash: String,
     /// The folders of its required path dependencies.
     dependencies: Vec<String>,
     /// The names of the third-party packages that it uses, directly or not.
     third_party: Vec<String>,
+}
+
+/// How much of each crate a fingerprint covers.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum Scope {
+    Everything,
+    WithoutVerdicts,
 }
 
 /// A design that is registered in the `designs` crate.
@@ -38,6 +48,8 @@ pub(super) struct Design {
     pub(super) folder: String,
     pub(super) number: String,
     slug: String,
+    /// Whether it has `model/`, `lab/` and `verdicts/`, which a course's own design need not.
+    pub(super) is_layered: bool,
 }
 
 impl<'a> Crates<'a> {
@@ -54,10 +66,17 @@ impl<'a> Crates<'a> {
     pub(super) fn fingerprint<'f>(
         &mut self,
         folders: impl IntoIterator<Item = &'f str>,
+        scope: Scope,
         profile: Option<&str>,
     ) -> Result<String> {
         let closure = self.closure(folders)?;
-        let mut inputs: String = closure.iter().map(|folder| &*self.loaded[folder].hash).collect();
+        let mut inputs = String::new();
+        for folder in &closure {
+            inputs += &self.loaded[folder].hash;
+            if scope == Scope::Everything {
+                inputs += &self.loaded[folder].verdicts_hash;
+            }
+        }
         inputs.extend(profile.map(|profile| self.profile_settings(profile, &closure)));
         Ok(fnv64(inputs.as_bytes()))
     }
@@ -84,7 +103,24 @@ impl<'a> Crates<'a> {
         inputs
     }
 
-    /// The fingerprint of the crate in `folder` with just one design enabled, by design number.
+    /// The fingerprint of the crate in `folder`, which runs these designs but judges no answers.
+    pub(super) fn fingerprint_with_designs(
+        &mut self,
+        folder: &str,
+        designs: &[Design],
+        profile: Option<&str>,
+    ) -> Result<String> {
+        // Nothing stops a design without layers from computing its results with any crate's verdict code.
+        let scope = if designs.iter().all(|design| design.is_layered) {
+            Scope::WithoutVerdicts
+        } else {
+            Scope::Everything
+        };
+        let folders = designs.iter().map(|design| &*design.folder).chain([folder]);
+        self.fingerprint(folders, scope, profile)
+    }
+
+    /// The same with just one design enabled, by design number.
     pub(super) fn fingerprint_with_each_design(
         &mut self,
         folder: &str,
@@ -92,7 +128,12 @@ impl<'a> Crates<'a> {
     ) -> Result<BTreeMap<String, String>> {
         let designs = self.designs()?.into_iter();
         designs
-            .map(|design| Ok((design.number, self.fingerprint([folder, &design.folder], profile)?)))
+            .map(|design| {
+                Ok((
+                    design.number.clone(),
+                    self.fingerprint_with_designs(folder, &[design], profile)?,
+                ))
+            })
             .collect()
     }
 
@@ -121,7 +162,10 @@ impl<'a> Crates<'a> {
             let (number, slug) = path
                 .split_once('-')
                 .with_context(|| format!("in {DESIGNS}/Cargo.toml, the path of {name} must have the form NN-slug"))?;
-            Ok(Design { folder: join(DESIGNS, path), number: number.into(), slug: slug.into() })
+            let folder = join(DESIGNS, path);
+            let has = |layer: &&str| self.root.join(&folder).join(layer).is_dir();
+            let is_layered = ["src/model", "src/lab", VERDICTS].iter().all(has);
+            Ok(Design { folder, number: number.into(), slug: slug.into(), is_layered })
         };
         optional.map(design).collect()
     }
@@ -144,10 +188,10 @@ impl<'a> Crates<'a> {
         let package = package.with_context(|| format!("{folder}/Cargo.toml has no package name"))?;
         // The features and optional dependencies of `designs` only register designs, which affects no other design.
         let is_registry = folder == DESIGNS;
-        let mut inputs = vec![
-            folder.to_owned(),
-            normalise::hash_folder(self.root, &format!("{folder}/src"))?,
-        ];
+        let verdicts = format!("{folder}/{VERDICTS}");
+        let mut sources = normalise::source_files(self.root, &format!("{folder}/src"))?;
+        let verdicts = Vec::from_iter(sources.extract_if(.., |file| Path::new(file).starts_with(&verdicts)));
+        let mut inputs = vec![folder.to_owned(), normalise::hash_files(self.root, &sources)?];
         inputs.extend(manifest.get("features").filter(|_| !is_registry).map(Value::to_string));
         let design_manifest = format!("{folder}/design.toml");
         if self.root.join(&design_manifest).is_file() {
@@ -171,6 +215,7 @@ impl<'a> Crates<'a> {
         Ok(Crate {
             package: package.into(),
             hash: fnv64(inputs.join("\n").as_bytes()),
+            verdicts_hash: normalise::hash_files(self.root, &verdicts)?,
             dependencies: required,
             third_party,
         })

@@ -25,14 +25,27 @@ pub(super) static REGISTRY_ENTRY: LazyLock<Regex> = LazyLock::new(|| {
 
 /// Hashes the names and normalised contents of the source files below `folder`, which is relative to `root`.
 pub(super) fn hash_folder(root: &Path, folder: &str) -> Result<String> {
-    let mut listing = String::new();
+    hash_files(root, &source_files(root, folder)?)
+}
+
+/// The sorted paths of the source files below `folder`. Like `folder`, they are relative to `root`.
+pub(super) fn source_files(root: &Path, folder: &str) -> Result<Vec<String>> {
+    let mut names = Vec::new();
     let entries = WalkDir::new(root.join(folder)).sort_by_file_name().into_iter();
     for entry in entries.filter_entry(|entry| entry.depth() == 0 || is_source(&entry.file_name().to_string_lossy())) {
         let path = entry?.into_path();
         if path.is_file() {
-            let name = cli_support::files::with_slashes(path.strip_prefix(root)?);
-            writeln!(listing, "{name} {}", hash_file(root, &name)?)?;
+            names.push(cli_support::files::with_slashes(path.strip_prefix(root)?));
         }
+    }
+    Ok(names)
+}
+
+/// Hashes the names and normalised contents of files.
+pub(super) fn hash_files(root: &Path, names: &[String]) -> Result<String> {
+    let mut listing = String::new();
+    for name in names {
+        writeln!(listing, "{name} {}", hash_file(root, name)?)?;
     }
     Ok(fnv64(listing.as_bytes()))
 }

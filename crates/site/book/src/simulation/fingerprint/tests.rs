@@ -1,5 +1,7 @@
 //! Tests which edits change a fingerprint and which do not.
 
+mod verdicts;
+
 use super::normalise::{TEST_MODULES, rust};
 use super::*;
 use crate::fixture::{MANIFEST, Workspace};
