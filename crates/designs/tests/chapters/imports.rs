@@ -1,23 +1,50 @@
-//! The modules within each design have no import cycles, and only tests use `internal`.
+//! Each design's layers import only from earlier ones, its modules have no cycles, and only tests use `internal`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use walkdir::WalkDir;
 
-/// The top-level modules that each top-level module refers to.
+/// A design's folders, each of which may import from those before it.
+const LAYERS: [&str; 3] = ["model", "lab", "verdicts"];
+/// The items that `lib.rs` defines. Its re-exports would hide which layer an import comes from.
+const ROOT_ITEMS: [&str; 2] = ["DESIGN", "FOLDER"];
+
+/// The modules that each module refers to, such as `lab::knobs`. Deeper modules count as part of their parents.
 type Graph = BTreeMap<String, BTreeSet<String>>;
 
-/// The identifiers that follow `crate::` in some code, including all those in a `{…}` list.
-fn crate_references(code: &str) -> Vec<&str> {
+/// The folder and the `src` path of each design.
+fn designs() -> impl Iterator<Item = (String, PathBuf)> {
+    designs::DESIGNS.iter().map(|design| {
+        let folder = design.manifest().unwrap().folder();
+        let src = Path::new(env!("CARGO_MANIFEST_DIR")).join(&folder).join("src");
+        (folder, src)
+    })
+}
+
+/// A course's own design need not have the layers.
+fn is_layered(src: &Path) -> bool {
+    LAYERS.iter().all(|layer| src.join(layer).is_dir())
+}
+
+/// The identifiers that start a path, which are all those in a `{…}` list.
+fn heads(path: &str) -> Vec<&str> {
     let is_separator = |c: char| !c.is_alphanumeric() && c != '_';
+    if path.starts_with('{') {
+        let list = path.split(';').next().unwrap_or_default();
+        list.split(is_separator).filter(|name| !name.is_empty()).collect()
+    } else {
+        path.split(is_separator).take(1).collect()
+    }
+}
+
+/// What follows each `crate::` in some code: one identifier, or two if the first is a layer.
+fn crate_references(code: &str) -> Vec<String> {
     let mut names = Vec::new();
-    for rest in code.split("crate::").skip(1) {
-        if rest.starts_with('{') {
-            let list = rest.split(';').next().unwrap_or_default();
-            names.extend(list.split(is_separator).filter(|name| !name.is_empty()));
-        } else {
-            names.extend(rest.split(is_separator).next());
+    for path in code.split("crate::").skip(1) {
+        match path.split_once("::").filter(|(layer, _)| LAYERS.contains(layer)) {
+            Some((layer, rest)) => names.extend(heads(rest).iter().map(|name| format!("{layer}::{name}"))),
+            None => names.extend(heads(path).into_iter().map(String::from)),
         }
     }
     names
@@ -31,7 +58,10 @@ fn import_graph(src: &Path) -> Graph {
             continue;
         }
         let relative = path.strip_prefix(src).unwrap().with_extension("");
-        let module = relative.iter().next().unwrap().to_str().unwrap();
+        let names = relative.iter().map(|name| name.to_str().unwrap());
+        let names = Vec::from_iter(names.filter(|name| *name != "mod"));
+        let depth = if LAYERS.contains(&names[0]) { 2 } else { 1 };
+        let module = names[..depth.min(names.len())].join("::");
         let text = fs::read_to_string(&path).unwrap();
         // Unit tests may import anything.
         let without_tests = text.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
@@ -39,10 +69,22 @@ fn import_graph(src: &Path) -> Graph {
             .lines()
             .filter(|line| !line.trim_start().starts_with("//"));
         let code = code.collect::<Vec<_>>().join("\n");
+        // A relative path can reach the crate's root too.
+        let code = code.replace(&"super::".repeat(names.len()), "crate::");
         let others = crate_references(&code).into_iter().filter(|name| *name != module);
-        graph.entry(module.into()).or_default().extend(others.map(String::from));
+        graph.entry(module.clone()).or_default().extend(others);
     }
     graph
+}
+
+/// Whether a module of a layered design may import this.
+fn is_allowed(module: &str, import: &str) -> bool {
+    let rank = |path: &str| LAYERS.iter().position(|layer| path.split("::").next() == Some(layer));
+    match (rank(module), rank(import)) {
+        (Some(own), Some(other)) => other <= own,
+        (Some(own), None) => own > 0 && ROOT_ITEMS.contains(&import),
+        (None, _) => module == "internal",
+    }
 }
 
 /// Repeatedly removes the modules that import none of the others. Any that remain are on a cycle or lead to one.
@@ -57,11 +99,41 @@ fn without_leaves(mut graph: Graph) -> Graph {
 }
 
 #[test]
+fn a_layer_imports_only_from_those_before_it() {
+    let layered = Vec::from_iter(designs().filter(|(_, src)| is_layered(src)));
+    assert!(!layered.is_empty());
+    for (folder, src) in layered {
+        for (module, imports) in import_graph(&src) {
+            let forbidden = Vec::from_iter(imports.iter().filter(|import| !is_allowed(&module, import)));
+            assert!(
+                forbidden.is_empty(),
+                "{folder}: `{module}` imports {forbidden:?}. Keep it in one of {LAYERS:?}, and import from that \
+                 layer or an earlier one by its name, as in `crate::model::policy`"
+            );
+        }
+    }
+}
+
+#[test]
+fn an_import_from_a_later_layer_or_through_the_root_is_forbidden() {
+    assert!(is_allowed("lab::facts", "model::system") && is_allowed("verdicts::trial", "FOLDER"));
+    for (module, import) in [
+        ("model::system", "lab::knobs"),
+        ("model::system", "DESIGN"),
+        ("lab", "verdicts::trial"),
+        ("lab::facts", "trial"),
+        ("stray", "model::system"),
+    ] {
+        assert!(!is_allowed(module, import), "{module} imports {import}");
+    }
+}
+
+#[test]
 fn no_design_has_an_import_cycle() {
-    for design in designs::DESIGNS {
-        let folder = design.manifest().unwrap().folder();
-        let graph = import_graph(&Path::new(env!("CARGO_MANIFEST_DIR")).join(&folder).join("src"));
-        assert!(graph["lab"].contains("knobs"), "{folder}: the imports were not read");
+    for (folder, src) in designs() {
+        let graph = import_graph(&src);
+        let uses_knobs = |imports: &BTreeSet<String>| imports.iter().any(|name| name.ends_with("knobs"));
+        assert!(graph.values().any(uses_knobs), "{folder}: the imports were not read");
         let cycles = without_leaves(graph);
         assert!(cycles.is_empty(), "{folder}: {cycles:#?}");
     }
@@ -69,9 +141,7 @@ fn no_design_has_an_import_cycle() {
 
 #[test]
 fn only_tests_use_internal() {
-    for design in designs::DESIGNS {
-        let folder = design.manifest().unwrap().folder();
-        let src = Path::new(env!("CARGO_MANIFEST_DIR")).join(&folder).join("src");
+    for (folder, src) in designs() {
         for (module, imports) in import_graph(&src) {
             assert!(!imports.contains("internal"), "{folder}: `{module}` imports `internal`");
         }
@@ -87,7 +157,7 @@ fn a_cycle_is_detected() {
     assert!(without_leaves(graph(&[("lab", "rules"), ("rules", "FOLDER")])).is_empty());
     assert_eq!(without_leaves(graph(&[("lab", "facts"), ("facts", "lab")])).len(), 2);
     assert_eq!(
-        crate_references("use crate::{facts, lab};\nuse crate::trial::Evidence;"),
-        ["facts", "lab", "trial"]
+        crate_references("use crate::{facts, lab};\nuse crate::trial::Evidence;\nuse crate::model::{a, b::C};"),
+        ["facts", "lab", "trial", "model::a", "model::b", "model::C"]
     );
 }
