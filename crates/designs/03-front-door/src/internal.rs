@@ -7,6 +7,8 @@ use sim::Time;
 
 pub use crate::lab::sampling::sample;
 pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::invariants::MAX_FAILING_SHARE;
+pub use crate::verdicts::invariants::cluster::share_while_failing;
 pub use crate::verdicts::probes::Probes;
 pub use crate::verdicts::scenarios::system;
 pub use crate::verdicts::trial::example::moments::typical_second;

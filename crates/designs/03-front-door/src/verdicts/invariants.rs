@@ -2,7 +2,7 @@
 //!
 //! A case is a series of incidents. Each one ends, and its servers must get traffic again before the next one starts.
 
-mod cluster;
+pub(crate) mod cluster;
 mod story;
 
 use crate::model::policy::Answer;
@@ -64,7 +64,7 @@ const SYMPTOMS: [Symptom; 5] = [
 const MAX_AVOIDED: usize = 3;
 /// The simulated tests allow a failing server 1% of the requests in 55 s, including the time to notice it. These limits
 /// allow half as much again, for twice as long.
-const MAX_FAILING_SHARE: f64 = 0.015;
+pub const MAX_FAILING_SHARE: f64 = 0.015;
 const MIN_JUDGED: Time = secs(120);
 /// How much of a long fault is judged, at its end.
 const MAX_JUDGED: Time = secs(600);

@@ -1,6 +1,7 @@
 //! Design 03: Front door.
 
 mod chapter;
+mod coarse_model;
 mod examples;
 mod feedback;
 mod model;

@@ -1,4 +1,16 @@
 //! The servers of a made-up case. Requests are split in exact proportion to the weights, and counted in bulk.
+//!
+//! Compared with the simulator, this model:
+//!
+//! - Advances a second at a time, so faults start and statistics expire only on whole seconds.
+//! - Has no random arrivals or service times. A server queues only above its capacity, and the requests that it gets in
+//!   one second all have the same latency, so they all time out or none does.
+//! - Estimates the requests in flight from their latency.
+//! - Has no background errors, and no server that fails only some of its requests.
+//! - Empties a faulty server's queue when the fault ends.
+//! - Weighs healthy servers only every [`ROUND_PERIOD`] seconds for most of a long fault.
+//!
+//! The `coarse_model` test compares a failing server's share of the requests in the two models.
 
 use crate::model::policy::{Answer, Counts, View};
 use crate::model::rules::{effective_weight, weight_inputs};
@@ -191,4 +203,13 @@ impl Cluster {
         }
         self.second += 1;
     }
+}
+
+/// The first server's share of the requests while it fails fast, for comparison with the simulator.
+pub fn share_while_failing(weights: Answer, from: Time, lasting: Time) -> f64 {
+    let mut cluster = Cluster::new(weights);
+    cluster.run(from);
+    cluster.servers[0].symptom = Some(Symptom::FailsFast { check_ok: true });
+    cluster.run(lasting);
+    cluster.servers[0].share(lasting)
 }
