@@ -1,7 +1,7 @@
 //! Checks one process against generated faults, which start later, last longer or recur more often than a simulation
 //! can afford. Every fault ends, and the policy must then recover.
 
-mod process;
+pub(crate) mod process;
 mod story;
 
 use crate::model::policy::Answer;

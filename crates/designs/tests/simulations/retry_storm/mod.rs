@@ -1,6 +1,7 @@
 //! Design 04: Retries to a slow dependency.
 
 mod chapter;
+mod coarse_model;
 mod feedback;
 mod model;
 mod recording;

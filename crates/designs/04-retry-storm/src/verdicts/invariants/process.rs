@@ -1,4 +1,15 @@
 //! One process and its share of the dependency: a model that is cheap enough to run for days.
+//!
+//! Compared with the simulator, this model:
+//!
+//! - Runs one of the ten processes, with a tenth of the capacity to itself, as if the other nine did the same.
+//! - Spaces requests evenly, and replaces the workers with one queue that takes a fixed time per attempt. No response
+//!   takes less than [`LATENCY`], and none takes longer unless the queue has built up.
+//! - Loses only first attempts, and gives those losses, and all light traffic, to each shard in turn.
+//! - Has only an unbounded FIFO queue, with no cancellation, and no layer above that calls again.
+//! - Skips the middle of a long fault, by advancing only the policy's clock.
+//!
+//! The `coarse_model` test compares the attempts per request during an error burst in the two models.
 
 use crate::model::policy::{Answer, Counts, Failure, Gate, Next, Observation};
 use crate::model::system::journal::Step;
@@ -292,4 +303,13 @@ impl Process {
             wait => (Failure::None, wait.max(LATENCY)),
         }
     }
+}
+
+/// The attempts per request while `percent` of attempts fail, for comparison with the simulator.
+pub fn amplification_in_burst(policy: Answer, percent: u64, from: Time, lasting: Time, seed: u64) -> f64 {
+    let mut process = Process::new(policy, seed);
+    process.run(from);
+    process.start(Trouble::Errors(percent), lasting);
+    let Tally { attempts, requests, .. } = process.run(lasting);
+    attempts as f64 / requests as f64
 }
