@@ -2,7 +2,7 @@
 //!
 //! A case is a series of incidents. Each one ends, and the policy must refresh the cache before the next one starts.
 
-mod shop;
+pub(crate) mod shop;
 
 use crate::model::policy::{Answer, OnMiss};
 use design_kit::example::{Draft, Event, Story, duration};
@@ -48,7 +48,7 @@ const KEYS: usize = 15;
 /// How long a policy has to refresh those keys once the database is up.
 const CATCH_UP: Time = secs(300);
 /// The most queries that may be in flight: five times what the database completes within the timeout.
-const FLOOD: u32 = 500;
+pub const FLOOD: u32 = 500;
 
 #[derive(Clone, Copy)]
 struct Incident {

@@ -1,6 +1,7 @@
 //! Design 05: Look-aside cache.
 
 mod chapter;
+mod coarse_model;
 mod examples;
 mod feedback;
 mod sampling;

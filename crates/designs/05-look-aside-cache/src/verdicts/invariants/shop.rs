@@ -1,5 +1,16 @@
 //! The web servers and the database of a made-up case, which handle one miss at a time.
+//!
+//! Compared with the simulator, this model:
+//!
+//! - Has no cache, and so no hits, expiry or key popularity. The caller supplies each miss, with the state of its key.
+//! - Doesn't track requests that wait for another's query, so it can't tell whether they succeed.
+//! - Takes a fixed [`QUERY_TIME`] per query, and replaces the workers with a minimum interval between results.
+//! - Reports a timeout to the policy, but ignores its decision, so the query isn't retried and no entry is deleted.
+//! - Finishes each miss in an outage before it starts the next, and doesn't count those queries as in flight.
+//!
+//! The `coarse_model` test compares the peak number of queries in flight after a cold restart in the two models.
 
+use super::USUAL_INTERVAL;
 use crate::model::policy::{Answer, Observation, OnError, OnMiss};
 use crate::verdicts::trial::example::moments::call;
 use design_kit::example::Event;
@@ -128,4 +139,18 @@ impl Shop {
     fn observation(&self, Key { queried, has_copy }: Key) -> Observation {
         Observation { queries: self.queries(), asked: queried.map_or(Time::MAX, |at| self.now - at), has_copy }
     }
+}
+
+/// The most queries in flight in the second after a cold restart, for comparison with the simulator. The traffic is
+/// that of `flood`, which stops as soon as the limit is exceeded.
+pub fn peak_after_cold_restart(policy: Answer, at: Time) -> u32 {
+    let mut shop = Shop::new(policy);
+    shop.run_healthy(at, USUAL_INTERVAL);
+    let mut peak = 0;
+    for _ in 0..1_000 {
+        shop.wait(ms(1));
+        shop.miss(Key { queried: None, has_copy: false });
+        peak = peak.max(shop.queries());
+    }
+    peak
 }
