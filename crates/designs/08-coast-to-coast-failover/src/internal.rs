@@ -6,6 +6,7 @@ use crate::model::system::Setup;
 
 pub use crate::lab::sampling::sample;
 pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::invariants::rules::{CoarseOutcome, coarse_partition};
 pub use crate::verdicts::schedule::Schedule;
 pub use crate::verdicts::trial::example::last_overlap;
 

@@ -4,7 +4,7 @@
 //! `story` explains a failure. `margin` has the choose step's only made-up case.
 
 pub(crate) mod margin;
-mod rules;
+pub(crate) mod rules;
 mod story;
 mod world;
 

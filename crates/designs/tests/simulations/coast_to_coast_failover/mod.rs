@@ -1,6 +1,7 @@
 //! Design 08: Coast-to-coast failover.
 
 mod chapter;
+mod coarse_model;
 mod examples;
 mod feedback;
 mod model;

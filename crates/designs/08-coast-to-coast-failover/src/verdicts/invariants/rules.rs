@@ -3,6 +3,7 @@
 use super::story::{Harm, Narrator};
 use super::world::{NORMAL_LAG, Outage, Phase, SECOND, World, whole_seconds};
 use crate::model::policy::{Answer, Site};
+use crate::model::system::Way;
 use crate::verdicts::trial::TOLERATED_OVERLAP;
 use design_kit::invariants::Counterexample;
 use sim::{Time, secs};
@@ -154,4 +155,38 @@ impl Run {
             Ok(())
         }
     }
+}
+
+/// The coarse model's result for one partition, which a test compares with the simulator's.
+#[derive(Debug)]
+pub struct CoarseOutcome {
+    /// How long both coasts accepted writes.
+    pub overlap: Time,
+    /// How long neither did.
+    pub downtime: Time,
+    /// Whether the policy kept every rule.
+    pub passes: bool,
+}
+
+/// Partitions a healthy system in the coarse model.
+pub fn coarse_partition(way: Way, lasting: Time, answer: &dyn Fn() -> Answer) -> CoarseOutcome {
+    let phase = Phase::outage(Outage::Partition(way), lasting);
+    let passes = Run::new(answer).play(&[phase]).is_none();
+    // A run stops at the first broken rule, so the totals come from a world of their own.
+    let mut outcome = CoarseOutcome { overlap: Time::ZERO, downtime: Time::ZERO, passes };
+    let mut world = World::new(answer);
+    world.phase = phase;
+    let end = world.now + lasting;
+    while world.now < end {
+        world.announce();
+        match [Site::East, Site::West].map(|site| world.accepts_writes(site)) {
+            [true, true] => outcome.overlap += SECOND,
+            [false, false] => outcome.downtime += SECOND,
+            _ => {}
+        }
+        if let Some((_, site)) = world.advance(SECOND) {
+            world.primary = site;
+        }
+    }
+    outcome
 }

@@ -1,7 +1,14 @@
 //! A coarse model of the system, which steps in whole seconds, so that it can cover days.
 //!
-//! The orchestrators observe what they would in [`system`](crate::model::system). But they are called at the same moment, and
-//! messages take no time, so when a fault ends, each hears from every reachable node before its next call.
+//! The orchestrators get the same inputs as in the [simulator](crate::model::system), but:
+//!
+//! - They are called at the same moment, their clocks don't drift, and messages take no time. When a fault ends, each
+//!   hears from every reachable node before its next call.
+//! - An orchestrator that can reach another wins its vote at once. There are no epochs, and no failback.
+//! - There are no applications, logs or disks, so no write is counted as failed, stranded or lost in a crash.
+//! - Replication is a single lag. It needs no acknowledgements, so a partition towards the East doesn't slow it.
+//!
+//! The `coarse_model` test compares the two models on one partition.
 
 use crate::model::policy::{Action, Answer, Observation, Site, UPTIME_AT_START};
 use crate::model::system::Way;

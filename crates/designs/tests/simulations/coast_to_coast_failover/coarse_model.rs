@@ -1,0 +1,52 @@
+//! The coarse model that judges made-up outages agrees with the simulator.
+
+use designs::coast_to_coast_failover::internal::coarse_partition;
+use designs::coast_to_coast_failover::rules::Timed;
+use designs::coast_to_coast_failover::system::{FAULT_START, FailoverRun, Setup, SiteFault, SiteFaultKind};
+use designs::coast_to_coast_failover::{Answer, Site, Way};
+use sim::{Time, secs};
+
+const PARTITION: Time = secs(43);
+/// The operate step's limit on writes on both coasts at once.
+const MAX_OVERLAP: Time = secs(1);
+/// The simulator's orchestrators are called up to 1 s apart. The 200 ms between heartbeats, and the time that a vote
+/// and its announcement take, add up to 0.5 s more.
+const TOLERANCE_S: f64 = 1.5;
+
+/// How long both coasts accept writes in the simulator, and how long neither does.
+fn simulate(answer: &dyn Fn() -> Answer, seed: u64) -> (Time, Time) {
+    let fault = SiteFault { kind: SiteFaultKind::Partition(Way::Both), from: FAULT_START, lasting: PARTITION };
+    let setup = Setup { end: fault.end(), ..Setup::with(fault) };
+    let run = FailoverRun::new(&setup, answer, seed).finish();
+    let overlap = run.outcome().longest_overlap;
+    let periods = [Site::East, Site::West].map(|site| &run.store(site).accepting_periods);
+    let accepting: Time = periods.into_iter().flatten().map(|span| span.until - span.from).sum();
+    (overlap, setup.end + overlap - accepting)
+}
+
+fn assert_models_agree(freeze_after: Time, passes: bool) {
+    let answer = || -> Answer { Box::new(Timed { promote_after: secs(20), freeze_after, max_lag: secs(5) }) };
+    let coarse = coarse_partition(Way::Both, PARTITION, &answer);
+    assert_eq!(coarse.passes, passes, "{coarse:?}");
+    for seed in 1..=3 {
+        let (overlap, downtime) = simulate(&answer, seed);
+        let context = format!("seed {seed}: overlap {overlap}, downtime {downtime}, but {coarse:?}");
+        assert_eq!(overlap <= MAX_OVERLAP, passes, "{context}");
+        for (simulated, coarse) in [(overlap, coarse.overlap), (downtime, coarse.downtime)] {
+            assert!(
+                (simulated.as_secs() - coarse.as_secs()).abs() <= TOLERANCE_S,
+                "{context}"
+            );
+        }
+    }
+}
+
+#[test]
+fn freezing_before_the_promotion_causes_the_same_downtime() {
+    assert_models_agree(secs(5), true);
+}
+
+#[test]
+fn freezing_after_the_promotion_causes_the_same_split_brain() {
+    assert_models_agree(secs(30), false);
+}
