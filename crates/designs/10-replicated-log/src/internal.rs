@@ -5,6 +5,7 @@ use crate::model::system::schedules::{OPTIONS, ScheduledFault};
 use crate::verdicts::trial::Log;
 
 pub use crate::model::system::journal::Entry;
+pub use crate::verdicts::invariants::cluster::{CoarseOutcome, coarse_outage};
 pub use crate::verdicts::trial::example::{avoidable_loss, avoidable_timeout};
 
 /// The system for lab settings such as `schedule=power`.

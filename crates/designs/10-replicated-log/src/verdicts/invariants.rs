@@ -3,7 +3,7 @@
 //! A simulated run has one short outage of a fixed shape, so it can't expose a policy that gives up waiting, or that
 //! forgets to reset its state after an election.
 
-mod cluster;
+pub(crate) mod cluster;
 mod mistake;
 
 use crate::model::policy::Answer;

@@ -3,7 +3,7 @@
 pub mod attack;
 pub mod choose;
 mod decisions;
-mod invariants;
+pub(crate) mod invariants;
 mod misconceptions;
 pub mod operate;
 pub mod predict;

@@ -1,5 +1,6 @@
 //! Design 10: Replicated log.
 
+mod coarse_model;
 mod examples;
 mod invariants;
 mod settings;

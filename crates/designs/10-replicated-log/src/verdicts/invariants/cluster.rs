@@ -1,7 +1,14 @@
-//! Runs one outage against the task's rules.
+//! A coarse model of the partition, which runs one outage against the task's rules. It is cheap enough to cover a day.
 //!
-//! This follows the simulated partition, but is cheap enough to run for a day. A fault is detected at once, so every
-//! record in a log was acknowledged, logs never diverge, and a log is just its length.
+//! It follows the [simulator](crate::model::system), but:
+//!
+//! - A fault is detected at once, not after 10 s, and replication takes no time. So every record in a log was
+//!   acknowledged, logs never diverge, and a log is just its length.
+//! - If the whole ISR fails at once, the broker whose fault is listed last stays in it, rather than the leader.
+//! - There is no producer. Records arrive evenly, and a rejected one is never retried.
+//! - Brokers only crash, lose power or are destroyed. None hangs, and no acknowledgement is lost.
+//!
+//! The `coarse_model` test compares the two models on one series of crashes.
 
 use super::mistake::Mistake;
 use crate::model::policy::{Answer, Elect, Replica};
@@ -224,4 +231,27 @@ impl Cluster {
         let name = BROKERS[broker];
         self.story.push(event(self.now, format!("{name} {predicate}")).on(name));
     }
+}
+
+/// The coarse model's result for one outage, which a test compares with the simulator's.
+#[derive(Debug)]
+pub struct CoarseOutcome {
+    /// When the policy broke a rule, or else when it last elected a leader.
+    pub decided_at: Time,
+    /// The acknowledged records that its election discarded.
+    pub discarded: u64,
+    /// Whether it kept every rule.
+    pub passes: bool,
+}
+
+/// Runs one outage in the coarse model. Broker 0 is the first leader, as in the simulator.
+pub fn coarse_outage(faults: &[ScheduledFault], policy: Answer) -> CoarseOutcome {
+    let mut cluster = Cluster::new(policy, 0, Time::MAX);
+    let result = cluster.run(faults);
+    let discarded = match result {
+        Err(Mistake::ElectedShorterLog { leader, longest }) => cluster.lengths[longest] - cluster.lengths[leader],
+        _ => 0,
+    };
+    let decided_at = result.map_or(cluster.now, |()| cluster.leader_changed);
+    CoarseOutcome { decided_at, discarded, passes: result.is_ok() }
 }
