@@ -8,6 +8,7 @@ pub use crate::lab::sampling::sample;
 pub use crate::model::rules::Rules;
 pub use crate::model::system::journal::{Entry, Routing, Start};
 pub use crate::verdicts::incident::Incident;
+pub use crate::verdicts::invariants::rules::{CoarseOutcome, coarse_flood};
 pub use crate::verdicts::trial::example::tally::Tally;
 
 /// The system for lab settings such as `fault=flood count=3`.
@@ -23,6 +24,11 @@ pub fn rules_with(settings: &str) -> Rules {
 /// The mean of the latencies that [`Totals::p99`] is taken from.
 pub fn mean_latency(totals: &Totals) -> Time {
     totals.latencies.mean()
+}
+
+/// The outcomes of the regular requests, by the second in which they arrived.
+pub fn timeline(totals: &Totals) -> &[Outcomes] {
+    &totals.timeline
 }
 
 /// The number of requests that arrived.

@@ -2,7 +2,7 @@
 //!
 //! Every incident ends, and its tenant must then be served normally.
 
-mod rules;
+pub(crate) mod rules;
 mod shard;
 mod story;
 

@@ -3,7 +3,7 @@
 pub mod attack;
 pub mod calculate;
 pub(crate) mod incident;
-mod invariants;
+pub(crate) mod invariants;
 mod limits;
 mod misconceptions;
 pub mod operate;

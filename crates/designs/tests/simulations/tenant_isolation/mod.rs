@@ -1,5 +1,6 @@
 //! Design 14: One bad tenant.
 
+mod coarse_model;
 mod examples;
 mod feedback;
 mod model;

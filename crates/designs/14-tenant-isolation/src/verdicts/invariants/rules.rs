@@ -4,11 +4,12 @@
 
 use super::shard::{Decision, REGULAR_INTERVAL, SAMPLE_INTERVAL, Shard, bystander};
 use super::story::{Failure, Scene};
-use super::{Case, Kind, MAX_PENALTY};
+use super::{Case, DAY, Incident, Kind, MAX_PENALTY, play};
 use crate::model::policy::{Answer, Route};
 use crate::model::system::SERVICE_TIME;
 use design_kit::example::duration;
 use design_kit::invariants::Counterexample;
+use judge::Percent;
 use sim::{Stream, Time, secs};
 
 /// A flood or an overload is judged on its last seconds, when the policy has had as long again to react to its full rate.
@@ -226,4 +227,25 @@ fn worse_than_a_bystander(shard: &mut Shard, Case { tenant, seed, .. }: Case) ->
     }
     // A sign test at five standard deviations, because a policy that sheds at random also disagrees with itself.
     (worse.saturating_sub(better).pow(2) > 25 * (worse + better)).then_some(example)
+}
+
+/// The coarse model's result for one flood, which a test compares with the simulator's.
+#[derive(Debug)]
+pub struct CoarseOutcome {
+    /// The share of the other tenants' requests that failed in the flood's last 2 s.
+    pub failed: Percent,
+    /// Whether the policy contained the flood.
+    pub passes: bool,
+}
+
+/// Floods a healthy shard in the coarse model. Both rates are in requests/s.
+pub fn coarse_flood(rate: u64, regular_rate: u64, duration: Time, policy: Answer, seed: u64) -> CoarseOutcome {
+    let incident = Incident::new(Kind::Flood, rate, duration).on(regular_rate, false);
+    let case = Case { seed, tenant: 0, uptime: DAY, ordinary_requests: 0, history: None, incident };
+    let scene = play(&mut Shard::new(policy, seed), case);
+    let (_, regular) = scene.split(scene.end - JUDGED..scene.end);
+    CoarseOutcome {
+        failed: Percent::of(failed(&regular).len() as f64 / regular.len() as f64),
+        passes: uncontained_flood(&scene).is_none(),
+    }
 }

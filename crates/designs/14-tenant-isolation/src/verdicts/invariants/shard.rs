@@ -1,4 +1,16 @@
-//! One shard, whose queues hold what the policy has admitted. It costs far fewer calls than the whole fleet.
+//! A coarse model of one shard, whose queues hold what the policy has admitted. It costs far fewer calls than the
+//! whole fleet.
+//!
+//! It differs from the [simulator](crate::model::system) in these ways:
+//!
+//! - The neighbours share both workers, as in fixed shards. With shuffle shards, most have another worker to turn to.
+//! - The other six workers aren't modelled, and always have room.
+//! - Every request takes the mean service time, and arrivals are more even than Poisson.
+//! - A request's outcome is decided when it is routed, so it succeeds even if its worker crashes before running it.
+//! - The router sees a crash at once.
+//! - Most incidents route only a sample of requests between their first and last seconds.
+//!
+//! The `coarse_model` test compares the two models on one flood.
 
 use crate::model::policy::{Answer, Request, Route, TENANT_IDS, Worker};
 use crate::model::system::{SERVICE_TIME, TIMEOUT};
