@@ -1,7 +1,7 @@
 //! Takes a policy through made-up rollouts, whose faults and noise vary more than the scenarios' do.
 
 mod metrics;
-mod rules;
+pub(crate) mod rules;
 mod story;
 
 use crate::model::policy::Answer;

@@ -2,7 +2,7 @@
 
 pub mod attack;
 pub mod calculate;
-mod invariants;
+pub(crate) mod invariants;
 mod misconceptions;
 pub mod operate;
 pub mod predict;

@@ -1,6 +1,7 @@
 //! Design 15: Rolling out a data change.
 
 mod chapter;
+mod coarse_model;
 mod feedback;
 mod model;
 mod operate;

@@ -1,7 +1,15 @@
-//! What a policy sees in a made-up rollout.
+//! A coarse model of the fleet: what a policy sees in a made-up rollout.
 //!
-//! Error rates are exact, and machines take turns to restart. The scenarios allow chance to stop a few good changes, but
-//! here one wrong decision fails the test, so nothing is left to chance.
+//! The scenarios allow chance to stop a few good changes, but here one wrong decision fails the test, so nothing is
+//! left to chance. It differs from the [simulator](crate::model::system) in these ways:
+//!
+//! - Error rates are exact, reads accrue evenly, and machines take turns to restart.
+//! - Time moves from check to check, and each check's failure rate stands for the whole five minutes before it.
+//! - It ends with the policy's last call. The harm during a rollback, during recovery and after the last stage is left
+//!   out, as are the store and manual repairs.
+//! - There is no on-call engineer to stop a change that the policy misses.
+//!
+//! The `coarse_model` test compares the two models on one regional fault.
 
 use super::{CHECK, Case, Defect, LAST, Moment, Noise, Onset};
 use crate::model::policy::Observation;

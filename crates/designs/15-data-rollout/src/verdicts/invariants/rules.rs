@@ -1,7 +1,7 @@
 //! Runs a made-up rollout, and judges each decision by the task's rules.
 
 use super::metrics::{Check, Rollout, UPDATED, USUAL_ERRORS};
-use super::{CHECK, Defect, SEVERE_ERRORS, SMALLEST_CRASH, SMALLEST_ERRORS};
+use super::{CHECK, Case, Defect, Onset, QUIET_DAY, SEVERE_ERRORS, SMALLEST_CRASH, SMALLEST_ERRORS};
 use crate::model::policy::{Answer, Next, Observation};
 use crate::model::system::{REGIONS, hours, in_hours};
 use sim::Time;
@@ -66,8 +66,12 @@ impl History {
 }
 
 /// Calls the policy until the rollout completes, is stopped or ends in a mistake.
-pub(super) fn run(rollout: &mut Rollout, mut policy: Answer) -> Option<Failure> {
-    let (mut now, mut history) = (Time::ZERO, History::default());
+pub(super) fn run(rollout: &mut Rollout, policy: Answer) -> Option<Failure> {
+    run_with_history(rollout, policy, &mut History::default())
+}
+
+fn run_with_history(rollout: &mut Rollout, mut policy: Answer, history: &mut History) -> Option<Failure> {
+    let mut now = Time::ZERO;
     let (mut calls, mut holds, mut was_shown) = (Vec::new(), 0, false);
     while rollout.stage_starts.len() <= 3 {
         now += CHECK;
@@ -77,7 +81,7 @@ pub(super) fn run(rollout: &mut Rollout, mut policy: Answer) -> Option<Failure> 
         let mistake = match rollout.defect {
             None => good_change_mistake(rollout, now, next),
             Some(_) if now <= rollout.onset => mistake_before_onset(rollout, next),
-            Some(defect) => bad_change_mistake(rollout, defect, &check, &history, next),
+            Some(defect) => bad_change_mistake(rollout, defect, &check, history, next),
         };
         if next != Next::Hold || mistake.is_some() || is_visible(&check) && !was_shown {
             calls.push((check.seen, next, holds));
@@ -162,4 +166,22 @@ fn bad_change_mistake(rollout: &Rollout, defect: Defect, check: &Check, past: &H
             (percent < SEVERE_ERRORS && !is_widespread).then_some(Mistake::FreezesNeedlessly)
         }
     }
+}
+
+/// The coarse model's result for one bad change, which a test compares with the simulator's.
+#[derive(Debug)]
+pub struct CoarseOutcome {
+    /// The harm until the policy's last call, in fleet-minutes.
+    pub harm: f64,
+    /// Whether the policy kept every rule.
+    pub passes: bool,
+}
+
+/// Rolls out a change in the coarse model, which fails a percentage of one region's requests from the start.
+pub fn coarse_regional_fault(percent: u64, region: usize, policy: Answer) -> CoarseOutcome {
+    let defect = Defect::Errors { percent, region: Some(region), ramp: None };
+    let case = Case { defect: Some(defect), onset: Onset::At(0), ..QUIET_DAY };
+    let mut history = History::default();
+    let failure = run_with_history(&mut Rollout::new(case, &[Time::ZERO]), policy, &mut history);
+    CoarseOutcome { harm: history.harm, passes: failure.is_none() }
 }
