@@ -1,8 +1,8 @@
 //! `cargo xtask features`: checks that the everyday commands agree on each dependency's features.
 //!
 //! Cargo unifies features per invocation. When two commands disagree, the dependency and everything above it is
-//! compiled twice. `workspace-hack` requests the union; this compares `cargo tree` outputs to find what it lacks.
-//! Decision 0004 explains why we don't use cargo-hakari.
+//! compiled twice. `workspace-hack` requests the union for the exercises' dependencies, and `tools-hack` for the rest.
+//! This compares `cargo tree` outputs to find what they lack. Decision 0004 explains why we don't use cargo-hakari.
 
 use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
@@ -77,7 +77,8 @@ fn check_target(sh: &Shell, target: &str) -> Result<()> {
     }
     ensure!(
         consistent,
-        "add the missing features for {target} to crates/support/workspace-hack/Cargo.toml"
+        "add the missing features for {target} to crates/support/tools-hack/Cargo.toml or, if an exercise compiles \
+         that dependency, to crates/support/workspace-hack/Cargo.toml"
     );
     println!(
         "{target}: {} dependencies have consistent features across {} commands",

@@ -21,7 +21,7 @@ pub mod zip;
 
 use std::process::ExitCode;
 // Recent Cargo warns about a dependency that no code names.
-use unicode_width as _;
+use tools_hack as _;
 
 /// The result of a command that ran without an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

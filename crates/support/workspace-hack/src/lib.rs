@@ -6,15 +6,9 @@
 
 #[cfg(not(target_family = "wasm"))]
 use {
-    log as _, memchr as _, portable_atomic as _, rand as _, serde as _, serde_core as _, serde_json as _,
-    smallvec as _, thiserror as _, toml as _, toml_datetime as _, toml_parser as _, toml_writer as _, winnow as _,
+    memchr as _, rand as _, serde as _, serde_core as _, serde_json as _, toml as _, toml_datetime as _,
+    toml_parser as _, toml_writer as _, winnow as _,
 };
 
 #[cfg(unix)]
-use {httparse as _, libc as _, mio as _, rustix as _};
-
-#[cfg(target_os = "macos")]
-use {errno as _, once_cell as _};
-
-#[cfg(windows)]
-use {once_cell as _, windows_sys as _};
+use libc as _;

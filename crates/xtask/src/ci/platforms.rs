@@ -26,7 +26,7 @@ pub(super) fn cross_check(sh: &Shell) -> Result<()> {
             check = check
                 // Debian's compiler is a few releases behind.
                 .args(["-Zbuild-std", "--ignore-rust-version"])
-                // The standard library's crates then count as unused dependencies of `workspace-hack`.
+                // The standard library's crates then count as unused dependencies of `workspace-hack` and `tools-hack`.
                 .env("RUSTFLAGS", "-D warnings --force-warn unused_crate_dependencies")
                 .env("RUSTC", "/usr/bin/rustc")
                 .env("RUSTC_BOOTSTRAP", "1");
