@@ -145,12 +145,16 @@ fn run(output: &Output) -> Ran {
     runner::run(executable.path(), Path::new("."), &[], &[], runner::TIMEOUT, &|| false).unwrap()
 }
 
+/// The targets that were compiled, sorted by name. Cargo starts a crate as soon as its dependencies' metadata is ready,
+/// so it may report the crate before them.
 fn compiled(output: &Output) -> Vec<&str> {
     let artifacts = output
         .messages
         .iter()
         .filter(|m| m.reason == "compiler-artifact" && !m.fresh);
-    artifacts.map(|m| m.target.name.as_str()).collect()
+    let mut names: Vec<_> = artifacts.map(|m| m.target.name.as_str()).collect();
+    names.sort_unstable();
+    names
 }
 
 #[test]
@@ -299,7 +303,7 @@ fn libraries_that_cannot_be_adopted_are_replaced_in_the_first_attempt() {
     let fixture = Fixture { target: elsewhere.path().join("target"), ..Fixture::new() };
     fixture.plain_cargo();
     let output = fixture.build_with(ARGUMENTS, &|messages| assert!(messages.iter().all(|m| !m.fresh)));
-    assert_eq!(compiled(&output), ["library", "exercise", "step"]);
+    assert_eq!(compiled(&output), ["exercise", "library", "step"]);
 }
 
 #[test]
