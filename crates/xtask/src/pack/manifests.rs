@@ -159,7 +159,6 @@ mod tests {
             "crates/kit/design-kit",
             "crates/designs/01-photo-store",
             "exercises/01-photo-store",
-            "\ndesigns = { path",
             "\nroom = \"run",
         ] {
             assert!(text.contains(present), "{present} is missing from:\n{text}");
