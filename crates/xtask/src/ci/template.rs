@@ -1,9 +1,13 @@
-//! End-to-end check of `new-design`: the generated design builds, its starters fail and nothing else changes.
+//! End-to-end checks of the designs that `new-design` creates, from today's template and from a released one.
 
 use super::sandbox::{Sandbox, commit_all};
 use super::{exercises, expect, lint};
-use anyhow::{Result, ensure};
+use crate::repo::{self, OLDEST_SUPPORTED};
+use anyhow::{Context, Result, ensure};
 use xshell::{Shell, cmd};
+
+/// The template, and the module that lists and embeds its files.
+const TEMPLATE: [&str; 2] = ["crates/xtask/template", "crates/xtask/src/new_design/template.rs"];
 
 const EXPECTED_CHANGES: [&str; 11] = [
     "Cargo.lock",
@@ -28,7 +32,8 @@ const REMAINING_WORK: [&str; 5] = [
     "at least 3 alternative solutions",
 ];
 
-pub(super) fn check(source: &Shell) -> Result<()> {
+/// A new design builds, its starters fail and nothing else changes.
+pub(super) fn current(source: &Shell) -> Result<()> {
     let sandbox = Sandbox::with_working_tree(source)?;
     sandbox.set_designs_opt_level(1)?;
     let sh = &sandbox.sh;
@@ -48,13 +53,7 @@ pub(super) fn check(source: &Shell) -> Result<()> {
         "cargo clippy --quiet -p example-design -p example -p example-solution --all-targets -- -D warnings"
     )
     .run()?;
-    exercises::starter_fails(sh, "99-example")?;
-    cmd!(sh, "cargo test --quiet --package example-solution").run()?;
-    cmd!(
-        sh,
-        "cargo test --quiet --package designs --test chapters --test simulations -- manifests:: maps:: example::"
-    )
-    .run()?;
+    test_design(sh)?;
 
     let report = expect::failure(cmd!(sh, "cargo learn verify 99"), "to fix")?;
     ensure!(
@@ -80,6 +79,33 @@ pub(super) fn check(source: &Shell) -> Result<()> {
         expect::contains(&cmd!(sh, "cargo learn {page} 99 --anyway").read()?, "Example")?;
     }
     Ok(())
+}
+
+/// A course's design from the oldest supported release's template works unchanged with today's crates.
+pub(super) fn released(source: &Shell) -> Result<()> {
+    let sandbox = Sandbox::with_working_tree(source)?;
+    sandbox.set_designs_opt_level(0)?;
+    let sh = &sandbox.sh;
+
+    for path in TEMPLATE {
+        ensure!(sh.path_exists(path), "{path} has moved, so it can't be replaced");
+        sh.remove_path(path)?;
+    }
+    repo::release(OLDEST_SUPPORTED)?.extract(source, &TEMPLATE, &sh.current_dir())?;
+    cmd!(sh, "cargo xtask new-design 99-example").run()?;
+    test_design(sh).with_context(|| format!("a design from {OLDEST_SUPPORTED}'s template no longer works"))
+}
+
+/// The starters must fail. The solution, the design's own tests and the tests of every design's structure must pass.
+fn test_design(sh: &Shell) -> Result<()> {
+    exercises::starter_fails(sh, "99-example")?;
+    cmd!(sh, "cargo test --quiet --package example-solution").run()?;
+    let filters = ["imports::", "manifests::", "maps::", "example::"];
+    Ok(cmd!(
+        sh,
+        "cargo test --quiet --package designs --test chapters --test simulations -- {filters...}"
+    )
+    .run()?)
 }
 
 fn check_changed_files(sh: &Shell) -> Result<()> {
