@@ -5,6 +5,7 @@ pub use crate::wrap::{bind_units, display_width, wrap};
 use crate::capture;
 use crate::wrap::wrap_chunks;
 use anstyle::{AnsiColor, Style};
+use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, utf8_percent_encode};
 use std::env;
 use std::io::{self, BufRead, IsTerminal, Write};
 use std::path::Path;
@@ -210,17 +211,22 @@ impl Term {
     }
 }
 
-/// The `file://` URL of a path.
+/// The `file://` URL of an absolute path.
 pub fn file_url(path: &Path) -> String {
-    let text = path.to_string_lossy().replace('\\', "/");
-    let mut out = String::from(if text.starts_with('/') { "file://" } else { "file:///" });
-    for byte in text.bytes() {
-        match byte {
-            b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'/' | b'.' | b'-' | b'_' | b'~' | b':' => out.push(byte as char),
-            _ => out.push_str(&format!("%{byte:02X}")),
-        }
+    const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC
+        .remove(b'/')
+        .remove(b':')
+        .remove(b'.')
+        .remove(b'-')
+        .remove(b'_')
+        .remove(b'~');
+    let mut text = path.to_string_lossy().into_owned();
+    // In a Unix path, a backslash is part of a name.
+    if cfg!(windows) || !text.starts_with('/') {
+        text = text.trim_start_matches(r"\\?\").replace('\\', "/");
     }
-    out
+    let root = if text.starts_with('/') { "" } else { "/" };
+    format!("file://{root}{}", utf8_percent_encode(&text, ESCAPED))
 }
 
 /// Reserves stdout for machine-readable output. Later messages go to stderr.
@@ -301,7 +307,25 @@ mod tests {
             term.file(Path::new("/a b/ü.rs"), "x"),
             "\x1b]8;;file:///a%20b/%C3%BC.rs\x1b\\x\x1b]8;;\x1b\\"
         );
-        assert_eq!(file_url(Path::new("C:\\x\\y.rs")), "file:///C:/x/y.rs");
+    }
+
+    #[test]
+    fn a_windows_path_keeps_its_drive() {
+        for page in [r"C:\my book\a.html", r"\\?\C:\my book\a.html"] {
+            assert_eq!(file_url(Path::new(page)), "file:///C:/my%20book/a.html");
+        }
+    }
+
+    #[test]
+    fn special_characters_in_paths_are_encoded() {
+        let page = Path::new("/home/ä b/C# 50%/is it?/a~1_b.html");
+        assert_eq!(
+            file_url(page),
+            "file:///home/%C3%A4%20b/C%23%2050%25/is%20it%3F/a~1_b.html"
+        );
+        if cfg!(unix) {
+            assert_eq!(file_url(Path::new(r"/a\b")), "file:///a%5Cb");
+        }
     }
 
     #[test]

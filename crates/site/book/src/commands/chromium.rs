@@ -1,6 +1,7 @@
 //! Renders pages to PDF or PNG with headless Chromium.
 
 use anyhow::{Result, bail};
+use cli_support::term::file_url;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
@@ -28,20 +29,6 @@ pub(crate) fn find_chromium() -> Option<PathBuf> {
 
 /// The timeout for rendering one page, which may hold a whole day's slides.
 const TIMEOUT: Duration = Duration::from_secs(300);
-
-/// A percent-encoded `file://` URL.
-fn file_url(path: &Path) -> String {
-    let byte = |b: u8| match b {
-        b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'/' | b'.' | b'-' | b'_' | b'~' => char::from(b).to_string(),
-        b => format!("%{b:02X}"),
-    };
-    let encode = |text: &str| text.bytes().map(byte).collect::<String>();
-    let path = path.to_string_lossy();
-    match path.trim_start_matches(r"\\?\").split_once(":\\") {
-        Some((drive, rest)) if drive.len() == 1 => format!("file:///{drive}:/{}", encode(&rest.replace('\\', "/"))),
-        _ => format!("file://{}", encode(&path)),
-    }
-}
 
 /// The kind of file to produce.
 #[derive(Clone, Copy)]
@@ -106,25 +93,4 @@ pub(crate) fn render(chromium: &Path, page: &Path, part: &str, format: Format, o
         );
     }
     bail!("the browser produced no {kind}")
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_windows_path_keeps_its_drive() {
-        for page in [r"C:\my book\a.html", r"\\?\C:\my book\a.html"] {
-            assert_eq!(file_url(Path::new(page)), "file:///C:/my%20book/a.html");
-        }
-    }
-
-    #[test]
-    fn special_characters_in_paths_are_encoded() {
-        let page = Path::new("/home/ä b/C# 50%/is it?/a~1_b.html");
-        assert_eq!(
-            file_url(page),
-            "file:///home/%C3%A4%20b/C%23%2050%25/is%20it%3F/a~1_b.html"
-        );
-    }
 }
