@@ -121,7 +121,7 @@ impl Drop for Output {
     }
 }
 
-/// What a killed process or a full disk leaves of the marker. Releases up to 0.16.0 wrote it in place.
+/// Whether this is what a killed process or a full disk leaves of the marker: its temporary file, or an empty one.
 fn is_unfinished_marker(entry: &DirEntry) -> bool {
     let name = entry.file_name().to_string_lossy().into_owned();
     (name.starts_with(".dsr-") && name.ends_with(".tmp"))
