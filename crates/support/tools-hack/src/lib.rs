@@ -13,4 +13,4 @@ use {httparse as _, mio as _, rustix as _};
 use {errno as _, once_cell as _};
 
 #[cfg(windows)]
-use {once_cell as _, windows_sys as _};
+use {once_cell as _, windows_sys as _, windows_sys_61 as _};
