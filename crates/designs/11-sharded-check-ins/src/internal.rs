@@ -12,7 +12,7 @@ pub fn service_with(settings: &str) -> Service {
 
 /// Adds a choice to a scenario's lab settings.
 pub fn settings_for(scenario: &str, choice: Choice) -> LabSettings {
-    crate::lab::settings_for(scenario, choice)
+    crate::verdicts::trial::settings_for(scenario, choice)
 }
 
 /// The size of a shard's records in GB, without the holes that a migration leaves.

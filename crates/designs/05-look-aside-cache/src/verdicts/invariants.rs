@@ -49,6 +49,9 @@ const KEYS: usize = 15;
 const CATCH_UP: Time = secs(300);
 /// The most queries that may be in flight: five times what the database completes within the timeout.
 pub const FLOOD: u32 = 500;
+/// At full traffic, a second has this many misses on different keys, with this interval between them.
+const FULL_TRAFFIC_MISSES: u32 = 1_000;
+const FULL_TRAFFIC_INTERVAL: Time = ms(1);
 
 #[derive(Clone, Copy)]
 struct Incident {
@@ -214,8 +217,8 @@ fn flood(shop: &mut Shop, incident: Incident, name: &str) -> Option<Failure> {
         return None;
     }
     let start = shop.now;
-    let request = (0..1_000).find_map(|_| {
-        shop.wait(ms(1));
+    let request = (0..FULL_TRAFFIC_MISSES).find_map(|_| {
+        shop.wait(FULL_TRAFFIC_INTERVAL);
         let request = shop.miss(incident.key());
         (shop.queries() > FLOOD).then_some(request)
     })?;

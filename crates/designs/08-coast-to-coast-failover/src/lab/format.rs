@@ -1,7 +1,7 @@
 //! Formats numbers for verdicts and figures.
 
 use figures::number;
-use sim::{Time, ms};
+use sim::Time;
 
 /// A duration in hours.
 #[derive(Clone, Copy, Debug, PartialEq, PartialOrd)]
@@ -22,15 +22,6 @@ pub fn seconds(t: Time) -> String {
     number(t.as_secs(), 1, "s")
 }
 
-/// Formats how long both coasts accepted writes. A brief overlap misses a limit of zero, so it mustn't read as zero.
-pub fn overlap(t: Time) -> String {
-    if Time::ZERO < t && t < ms(100) {
-        number(t.as_ms(), 1, "ms")
-    } else {
-        seconds(t)
-    }
-}
-
 /// Formats a number of writes.
 pub fn writes(n: f64) -> String {
     number(n, 0, if n.round() == 1.0 { "write" } else { "writes" })
@@ -39,12 +30,4 @@ pub fn writes(n: f64) -> String {
 /// Formats a page latency in whole milliseconds, or says that no primary responded.
 pub fn page_time(t: Option<Time>) -> String {
     t.map_or_else(|| "primary unreachable".into(), |t| number(t.as_ms(), 0, "ms"))
-}
-
-/// Describes the page latency at the end of a run, as a clause.
-pub fn page_afterwards(t: Option<Time>) -> String {
-    match t {
-        Some(_) => format!("mean page latency was {} at the end of the run", page_time(t)),
-        None => "no pages could be served at the end of the run".into(),
-    }
 }

@@ -1,7 +1,8 @@
 //! The misconceptions that a failed step can demonstrate. Each has a stored wrong answer of the same name.
 
-use crate::lab::format::{page_afterwards, seconds, writes};
+use crate::lab::format::{seconds, writes};
 use crate::model::system::Setup;
+use crate::verdicts::trial::summary::page_afterwards;
 use crate::verdicts::trial::{BOTH_COASTS, DOWNTIME, Evidence, FREEZES, PAGE_LATENCY, PROMOTIONS, STRANDED};
 use design_kit::trial::{Misconception, Objective};
 use sim::{Time, secs};

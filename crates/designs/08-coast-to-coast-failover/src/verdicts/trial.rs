@@ -2,11 +2,11 @@
 
 mod behaviour;
 pub(crate) mod example;
-mod summary;
+pub(super) mod summary;
 
 use crate::FOLDER;
 use crate::lab::comparison::{Pair, histories};
-use crate::lab::format::{Hours, hours_of, overlap, page_time, seconds, writes};
+use crate::lab::format::{Hours, hours_of, page_time, seconds, writes};
 use crate::lab::parameters::Parameters;
 use crate::model::policy::Policy;
 use crate::model::rules::Timed;
@@ -22,6 +22,7 @@ use design_kit::lab::Chart;
 use design_kit::replay::{MinimalFailure, Replay};
 use design_kit::trial::{Metric, Objective, Requirement};
 use design_kit::{Axis, Comparison, replay};
+use figures::number;
 use judge::replay::Lab;
 use judge::{Bound, pool};
 use sim::parts::Merge;
@@ -31,7 +32,7 @@ use std::sync::Arc;
 /// In a one-way partition, the East accepts writes until the next heartbeat tells it of the promotion.
 const UNAVOIDABLE_OVERLAP: Time = ms(300);
 /// The operate step's limit on writes on both coasts at once.
-pub(crate) const TOLERATED_OVERLAP: Time = secs(1);
+pub const TOLERATED_OVERLAP: Time = secs(1);
 
 /// A scenario's lab parameters, and the service under test.
 #[derive(Clone, Copy, Debug)]
@@ -315,6 +316,15 @@ impl Experiment for Measured {
 
     fn series(e: &Evidence) -> Vec<Series> {
         summary::series(e)
+    }
+}
+
+/// Formats how long both coasts accepted writes. A brief overlap misses a limit of zero, so it mustn't read as zero.
+fn overlap(t: Time) -> String {
+    if Time::ZERO < t && t < ms(100) {
+        number(t.as_ms(), 1, "ms")
+    } else {
+        seconds(t)
     }
 }
 

@@ -2,7 +2,7 @@
 
 pub(crate) mod comparison;
 pub mod facts;
-mod knobs;
+pub(crate) mod knobs;
 mod overview;
 pub(crate) mod sampling;
 
@@ -10,7 +10,7 @@ use crate::model::growth::{Choice, Service};
 use crate::model::system::Site;
 use comparison::Pair;
 use design_kit::Comparison;
-use design_kit::lab::{KnobValues, LabDefinition, LabRun, LabSettings, MapAxes};
+use design_kit::lab::{KnobValues, LabDefinition, LabRun, MapAxes};
 use judge::Percent;
 use knobs::{BuiltInPolicy, KNOBS, NEVER};
 use overview::{ANSWERS, OVERVIEW};
@@ -65,18 +65,4 @@ fn service(values: &KnobValues) -> Service {
 /// The service for lab settings such as `first_half=50`. Scenarios use it so that the lab can reproduce them.
 pub(crate) fn service_with(settings: &str) -> Service {
     service(&KNOBS.parse(settings))
-}
-
-/// Adds a choice to a scenario's lab settings.
-pub(crate) fn settings_for(scenario: &str, Choice { key, watch, at }: Choice) -> LabSettings {
-    let settings = LabSettings::new(&KNOBS).argument(scenario);
-    let mut settings = settings.choose(&knobs::POLICY, BuiltInPolicy { key, watch });
-    if at.0.round() < NEVER {
-        return settings.set(&knobs::ALERT_THRESHOLD, at.0);
-    }
-    if at.0.is_finite() {
-        let caveat = format!("In the lab, an alert with a threshold of {NEVER}% or more never fires.");
-        settings.caveats.push(caveat);
-    }
-    settings.argument("at=never")
 }

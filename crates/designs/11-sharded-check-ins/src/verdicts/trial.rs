@@ -2,12 +2,13 @@
 
 use crate::FOLDER;
 use crate::lab::comparison::{Pair, on_day};
-use crate::lab::settings_for;
+use crate::lab::knobs::{self, BuiltInPolicy, KNOBS, NEVER};
 use crate::model::growth::{Choice, Key, Projection, Service, Shard, Watch};
 use crate::model::system::{Site, SiteRun, Totals};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
 use design_kit::format::{distinct_from_limit, fraction, percentage};
+use design_kit::lab::LabSettings;
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
@@ -32,6 +33,20 @@ pub fn without_migration(service: Service) -> Site {
 /// Runs a site with each of `runs` seeds and pools the results.
 pub fn pooled(site: &Site, runs: u64) -> Totals {
     pool_runs(runs, |seed| SiteRun::new(site, seed).finish().totals().clone())
+}
+
+/// Adds a choice to a scenario's lab settings.
+pub(crate) fn settings_for(scenario: &str, Choice { key, watch, at }: Choice) -> LabSettings {
+    let settings = LabSettings::new(&KNOBS).argument(scenario);
+    let mut settings = settings.choose(&knobs::POLICY, BuiltInPolicy { key, watch });
+    if at.0.round() < NEVER {
+        return settings.set(&knobs::ALERT_THRESHOLD, at.0);
+    }
+    if at.0.is_finite() {
+        let caveat = format!("In the lab, an alert with a threshold of {NEVER}% or more never fires.");
+        settings.caveats.push(caveat);
+    }
+    settings.argument("at=never")
 }
 
 impl Experiment for Totals {

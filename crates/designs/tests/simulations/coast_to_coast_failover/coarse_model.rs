@@ -3,12 +3,11 @@
 use designs::coast_to_coast_failover::internal::coarse_partition;
 use designs::coast_to_coast_failover::rules::Timed;
 use designs::coast_to_coast_failover::system::{FAULT_START, FailoverRun, Setup, SiteFault, SiteFaultKind};
+use designs::coast_to_coast_failover::trial::TOLERATED_OVERLAP;
 use designs::coast_to_coast_failover::{Answer, Site, Way};
 use sim::{Time, secs};
 
 const PARTITION: Time = secs(43);
-/// The operate step's limit on writes on both coasts at once.
-const MAX_OVERLAP: Time = secs(1);
 /// The simulator's orchestrators are called up to 1 s apart. The 200 ms between heartbeats, and the time that a vote
 /// and its announcement take, add up to 0.5 s more.
 const TOLERANCE_S: f64 = 1.5;
@@ -31,7 +30,7 @@ fn assert_models_agree(freeze_after: Time, passes: bool) {
     for seed in 1..=3 {
         let (overlap, downtime) = simulate(&answer, seed);
         let context = format!("seed {seed}: overlap {overlap}, downtime {downtime}, but {coarse:?}");
-        assert_eq!(overlap <= MAX_OVERLAP, passes, "{context}");
+        assert_eq!(overlap <= TOLERATED_OVERLAP, passes, "{context}");
         for (simulated, coarse) in [(overlap, coarse.overlap), (downtime, coarse.downtime)] {
             assert!(
                 (simulated.as_secs() - coarse.as_secs()).abs() <= TOLERANCE_S,

@@ -10,7 +10,7 @@
 //!
 //! The `coarse_model` test compares the peak number of queries in flight after a cold restart in the two models.
 
-use super::USUAL_INTERVAL;
+use super::{FULL_TRAFFIC_INTERVAL, FULL_TRAFFIC_MISSES, USUAL_INTERVAL};
 use crate::model::policy::{Answer, Observation, OnError, OnMiss};
 use crate::verdicts::trial::example::moments::call;
 use design_kit::example::Event;
@@ -147,8 +147,8 @@ pub fn peak_after_cold_restart(policy: Answer, at: Time) -> u32 {
     let mut shop = Shop::new(policy);
     shop.run_healthy(at, USUAL_INTERVAL);
     let mut peak = 0;
-    for _ in 0..1_000 {
-        shop.wait(ms(1));
+    for _ in 0..FULL_TRAFFIC_MISSES {
+        shop.wait(FULL_TRAFFIC_INTERVAL);
         shop.miss(Key { queried: None, has_copy: false });
         peak = peak.max(shop.queries());
     }

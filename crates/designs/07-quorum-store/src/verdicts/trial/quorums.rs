@@ -2,7 +2,7 @@
 
 use crate::FOLDER;
 use crate::lab::comparison::Pair;
-use crate::lab::format::{fraction, latency, percentage};
+use crate::lab::format::{fraction, percentage};
 use crate::lab::knobs::REPAIR;
 use crate::model::rules;
 use crate::model::system::{Paired, Settings, Setup, StoreFaultKind, StoreRun, zone};
@@ -15,7 +15,7 @@ use figures::number;
 use judge::replay::Lab;
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
-use sim::{Latencies, Time};
+use sim::{Latencies, Time, ms};
 
 /// The service that a scenario tests.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -134,6 +134,11 @@ fn storage_gb(e: &Evidence) -> f64 {
 pub(crate) fn pooled(setup: &Setup, runs: u64) -> Paired {
     let run = |seed| StoreRun::new(setup, &rules::always_repair, seed).finish().paired();
     pool_runs(runs, run)
+}
+
+/// Formats a latency, with two decimal places below 10 ms and one otherwise.
+pub(crate) fn latency(time: Time) -> String {
+    format!("{:.*} ms", if time < ms(10) { 2 } else { 1 }, time.as_ms())
 }
 
 /// The lab settings for a configuration.

@@ -1,9 +1,10 @@
 //! Describes a failure that matches no misconception.
 
-use crate::lab::format::{hours_of, page_afterwards, seconds, writes};
+use crate::lab::format::{hours_of, page_time, seconds, writes};
 use crate::model::policy::Site;
 use crate::verdicts::trial::Evidence;
 use design_kit::divergence::{Series, Signal, Worse};
+use sim::Time;
 use sim::ms;
 
 /// What the probes suggest, what the answer did and what that cost, each on its own line.
@@ -134,4 +135,12 @@ pub(crate) fn series(e: &Evidence) -> Vec<Series> {
         );
     }
     series
+}
+
+/// Describes the page latency at the end of a run, as a clause.
+pub(crate) fn page_afterwards(t: Option<Time>) -> String {
+    match t {
+        Some(_) => format!("mean page latency was {} at the end of the run", page_time(t)),
+        None => "no pages could be served at the end of the run".into(),
+    }
 }

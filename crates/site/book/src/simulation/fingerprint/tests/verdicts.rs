@@ -32,14 +32,9 @@ fn rewording_a_verdict_makes_no_lab_or_cached_result_stale() {
     assert_eq!(reword(misconceptions, "replica"), "steps.wasm");
 
     let stale = reword("crates/judge/src/verdicts/verdict.rs", "acts as if");
+    let designs = Crates::new(&root).unwrap().designs().unwrap();
     // A course may have added designs without layers, which the next test covers.
-    if Crates::new(&root)
-        .unwrap()
-        .designs()
-        .unwrap()
-        .iter()
-        .all(|design| design.is_layered)
-    {
+    if designs.iter().all(|design| design.is_layered) {
         assert_eq!(stale, "calculators.wasm steps.wasm system.wasm");
     }
 }
