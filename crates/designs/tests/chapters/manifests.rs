@@ -112,7 +112,7 @@ fn the_simulators_crates_are_optimised_in_every_profile() {
         for profile in ["dev", "wasm"] {
             let package = manifest["profile"][profile]["package"].get(&name);
             let level = package.and_then(|package| package.get("opt-level"));
-            let may_favour_size = profile == "dev" && name.ends_with("-design");
+            let may_favour_size = profile == "dev" && (name.ends_with("-design") || name == "design-kit");
             let is_optimised =
                 |level: &toml::Value| level.as_integer() == Some(3) || (may_favour_size && level.as_str() == Some("s"));
             // Formulas are a negligible part of a lab's run time.
