@@ -1,9 +1,9 @@
 //! Step `calculate`: three formulas, checked against cases that can be worked out by hand.
 
 use crate::FOLDER;
-use crate::mins;
 use crate::model::system::System;
 use design_kit::formula::{Case, Formula, Mistake, WithCases};
+use design_kit::units::mins;
 use figures::number;
 use sim::{Time, secs};
 
