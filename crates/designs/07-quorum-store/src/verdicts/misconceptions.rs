@@ -3,10 +3,9 @@
 use crate::lab::format::fraction;
 use crate::model::system::Repair;
 use crate::verdicts::trial::merging::{self, ITEMS_LOST, ITEMS_RESURRECTED, OUT_OF_DATE, REPAIRS, has_fault};
-use crate::verdicts::trial::quorums::latency;
 use crate::verdicts::trial::quorums::{
     self, Condition, READ_SUCCESS, STALE_READS, STORAGE, Service, WRITE_LATENCY, WRITE_SUCCESS, describe_operations,
-    settings,
+    latency, settings,
 };
 use design_kit::trial::Misconception;
 

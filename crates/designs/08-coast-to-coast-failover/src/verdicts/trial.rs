@@ -32,6 +32,7 @@ use std::sync::Arc;
 /// In a one-way partition, the East accepts writes until the next heartbeat tells it of the promotion.
 const UNAVOIDABLE_OVERLAP: Time = ms(300);
 /// The operate step's limit on writes on both coasts at once.
+#[doc(hidden)]
 pub const TOLERATED_OVERLAP: Time = secs(1);
 
 /// A scenario's lab parameters, and the service under test.

@@ -1,4 +1,6 @@
 //! The exercise's steps, and how their answers are run, judged and explained.
+//!
+//! `trial` defines the objectives and words a failure, and `misconceptions` explains the known mistakes.
 
 pub mod attack;
 pub mod calculate;

@@ -3,10 +3,11 @@
 //! Compared with the simulator, this model:
 //!
 //! - Runs one of the ten processes, with a tenth of the capacity to itself, as if the other nine did the same.
-//! - Spaces requests evenly, and replaces the workers with one queue that takes a fixed time per attempt. No response
-//!   takes less than [`LATENCY`], and none takes longer unless the queue has built up.
+//! - Spaces requests evenly, and replaces the workers with one queue that takes a fixed time per attempt. A successful
+//!   response takes exactly [`LATENCY`] unless the queue has built up.
 //! - Loses only first attempts, and gives those losses, and all light traffic, to each shard in turn.
 //! - Has only an unbounded FIFO queue, with no cancellation, and no layer above that calls again.
+//! - Has light traffic for most of its healthy time, so a policy that counts requests sees far fewer.
 //! - Skips the middle of a long fault, by advancing only the policy's clock.
 //!
 //! The `coarse_model` test compares the attempts per request during an error burst in the two models.

@@ -4,9 +4,11 @@
 //!
 //! - They are called at the same moment, their clocks don't drift, and messages take no time. When a fault ends, each
 //!   hears from every reachable node before its next call.
+//! - Late in a long phase, calls are skipped, and can be up to 50 minutes apart.
 //! - An orchestrator that can reach another wins its vote at once. There are no epochs, and no failback.
 //! - There are no applications, logs or disks, so no write is counted as failed, stranded or lost in a crash.
-//! - Replication is a single lag. It needs no acknowledgements, so a partition towards the East doesn't slow it.
+//! - Replication is a single lag. It needs no acknowledgements, so a partition towards the East doesn't slow it. The
+//!   East never replicates from the West.
 //!
 //! The `coarse_model` test compares the two models on one partition.
 

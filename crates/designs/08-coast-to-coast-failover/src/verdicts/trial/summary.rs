@@ -4,8 +4,7 @@ use crate::lab::format::{hours_of, page_time, seconds, writes};
 use crate::model::policy::Site;
 use crate::verdicts::trial::Evidence;
 use design_kit::divergence::{Series, Signal, Worse};
-use sim::Time;
-use sim::ms;
+use sim::{Time, ms};
 
 /// What the probes suggest, what the answer did and what that cost, each on its own line.
 pub(crate) fn describe(e: &Evidence) -> String {

@@ -8,7 +8,9 @@
 //! - Every request takes the mean service time, and arrivals are more even than Poisson.
 //! - A request's outcome is decided when it is routed, so it succeeds even if its worker crashes before running it.
 //! - The router sees a crash at once.
-//! - Most incidents route only a sample of requests between their first and last seconds.
+//! - Most incidents route only a sample of requests between their first and last seconds. Meanwhile, the
+//!   queues can barely grow and, if the tenant has traffic of its own, the neighbours send nothing.
+//! - The queues are emptied, and crashed workers restarted, between incidents.
 //!
 //! The `coarse_model` test compares the two models on one flood.
 
