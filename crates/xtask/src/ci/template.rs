@@ -93,6 +93,7 @@ pub(super) fn released(source: &Shell) -> Result<()> {
     }
     repo::release(OLDEST_SUPPORTED)?.extract(source, &TEMPLATE, &sh.current_dir())?;
     cmd!(sh, "cargo xtask new-design 99-example").run()?;
+    commit_all(sh)?;
     test_design(sh).with_context(|| format!("a design from {OLDEST_SUPPORTED}'s template no longer works"))
 }
 
