@@ -96,6 +96,90 @@ impl Time {
     }
 }
 
+/// The methods of [`std::time::Duration`] that a Rust programmer expects. They saturate where `Duration` would panic,
+/// and return `u64` where it returns `u128`.
+impl Time {
+    /// The same as [`secs`].
+    pub const fn from_secs(n: u64) -> Time {
+        secs(n)
+    }
+
+    /// The same as [`ms`].
+    pub const fn from_millis(n: u64) -> Time {
+        ms(n)
+    }
+
+    /// Converts from fractional seconds, rounding to a nanosecond. Negative values and NaN become zero.
+    pub fn from_secs_f64(secs: f64) -> Time {
+        Time::from_ns_f64(secs * 1e9)
+    }
+
+    /// Fractional seconds.
+    pub fn as_secs_f64(self) -> f64 {
+        self.as_secs()
+    }
+
+    /// Whole milliseconds, rounded down.
+    pub const fn as_millis(self) -> u64 {
+        self.0 / 1_000_000
+    }
+
+    /// Whole microseconds, rounded down.
+    pub const fn as_micros(self) -> u64 {
+        self.as_us()
+    }
+
+    /// Whole nanoseconds.
+    pub const fn as_nanos(self) -> u64 {
+        self.as_ns()
+    }
+
+    /// Whether this is [`Time::ZERO`].
+    pub const fn is_zero(self) -> bool {
+        self.0 == 0
+    }
+
+    /// The same as [`scale`](Self::scale).
+    pub fn mul_f64(self, factor: f64) -> Time {
+        self.scale(factor)
+    }
+
+    /// Divides by `divisor`, rounding to a nanosecond.
+    pub fn div_f64(self, divisor: f64) -> Time {
+        Time::from_ns_f64(self.0 as f64 / divisor)
+    }
+
+    /// The ratio of this time to `other`.
+    pub fn div_duration_f64(self, other: Time) -> f64 {
+        self.0 as f64 / other.0 as f64
+    }
+
+    /// The same as `+`.
+    pub fn saturating_add(self, other: Time) -> Time {
+        self + other
+    }
+
+    /// The same as `-`.
+    pub fn saturating_sub(self, other: Time) -> Time {
+        self - other
+    }
+
+    /// Like `*`, but takes a `u32`, as in `base.saturating_mul(2_u32.pow(attempts))`.
+    pub fn saturating_mul(self, times: u32) -> Time {
+        self * u64::from(times)
+    }
+
+    /// The difference, or `None` if `other` is greater.
+    pub fn checked_sub(self, other: Time) -> Option<Time> {
+        self.0.checked_sub(other.0).map(Time)
+    }
+
+    /// The distance between two times, in either order.
+    pub const fn abs_diff(self, other: Time) -> Time {
+        Time(self.0.abs_diff(other.0))
+    }
+}
+
 impl Add for Time {
     type Output = Time;
     #[inline]
@@ -202,6 +286,7 @@ impl fmt::Debug for Time {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use std::time::Duration;
 
     #[test]
     fn a_time_can_be_scaled_by_a_fraction() {
@@ -222,6 +307,37 @@ mod tests {
         assert_eq!(us(1_250).as_ms(), 1.25);
         assert_eq!(ms(1_250).as_secs(), 1.25);
         assert_eq!(ns(1_999).as_us(), 1);
+    }
+
+    #[test]
+    fn the_methods_of_duration_give_its_results() {
+        let (a, b) = (us(2_500_750), ms(400));
+        let [x, y] = [a, b].map(|time| Duration::from_nanos(time.as_ns()));
+        let time = |duration: Duration| Time::from_ns_u128(duration.as_nanos());
+        for (ours, theirs) in [
+            (Time::from_secs(3), Duration::from_secs(3)),
+            (Time::from_millis(3), Duration::from_millis(3)),
+            (Time::from_secs_f64(0.3), Duration::from_secs_f64(0.3)),
+            (a.mul_f64(1.5), x.mul_f64(1.5)),
+            (a.div_f64(4.0), x.div_f64(4.0)),
+            (a.saturating_add(b), x.saturating_add(y)),
+            (a.saturating_sub(b), x.saturating_sub(y)),
+            (b.saturating_sub(a), y.saturating_sub(x)),
+            (a.saturating_mul(7), x.saturating_mul(7)),
+            (b.abs_diff(a), y.abs_diff(x)),
+        ] {
+            assert_eq!(ours, time(theirs));
+        }
+        assert_eq!([a.checked_sub(b), b.checked_sub(a)], [x.checked_sub(y).map(time), None]);
+        assert_eq!(
+            [a.as_millis(), a.as_micros(), a.as_nanos()].map(u128::from),
+            [x.as_millis(), x.as_micros(), x.as_nanos()]
+        );
+        assert_eq!(
+            [a.as_secs_f64(), a.div_duration_f64(b)],
+            [x.as_secs_f64(), x.div_duration_f64(y)]
+        );
+        assert!(Time::ZERO.is_zero() && !ns(1).is_zero());
     }
 
     #[test]

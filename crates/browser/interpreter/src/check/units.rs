@@ -38,9 +38,13 @@ impl Checker<'_> {
     /// How to get a number from this type.
     pub(super) fn reading(&self, ty: &Type) -> String {
         let phrase = format!("; get a number from a `{}` with", self.show(ty));
-        let readers = self.functions_of(ty, |params, result| {
+        let mut readers = self.functions_of(ty, |params, result| {
             matches!(params, [only] if only.peeled() == ty) && result.is_number()
         });
+        let maker = self.makers(ty).into_iter().find(|maker| maker.owner.is_none());
+        if let Some(maker) = maker {
+            readers = one_of_each(readers, |reader| apply(reader, self.example(maker).1));
+        }
         let mut names: Vec<_> = readers.iter().map(|reader| self.show_call(reader, "…")).collect();
         if let Some(data) = self.defs.data_of(ty).filter(|data| !data.is_enum)
             && let [field] = &data.variants[0].fields[..]
@@ -49,11 +53,7 @@ impl Checker<'_> {
         {
             names.push(format!(".{}", field.name));
         }
-        let Some(maker) = self
-            .makers(ty)
-            .into_iter()
-            .find(|maker| maker.owner.is_none() && names.len() > 1)
-        else {
+        let Some(maker) = maker.filter(|_| names.len() > 1) else {
             return choice(&phrase, names);
         };
         let (call, value) = self.example(maker);
@@ -108,9 +108,10 @@ impl Checker<'_> {
     }
 
     fn makers(&self, ty: &Type) -> Vec<&Function> {
-        self.functions_of(ty, |params, result| {
+        let makers = self.functions_of(ty, |params, result| {
             matches!(params, [number] if number.is_number() || matches!(number.head, Head::Param(_))) && result == ty
-        })
+        });
+        one_of_each(makers, |maker| (maker.signature.params.clone(), self.example(maker).1))
     }
 
     /// A call with the number 1, and its result.
@@ -147,6 +148,18 @@ impl Checker<'_> {
 fn choice(phrase: &str, names: Vec<String>) -> String {
     let warning = if names.len() > 1 { NOT_EQUIVALENT } else { "" };
     listing(phrase, names) + warning
+}
+
+/// Keeps the first of the functions with each `effect`, because advice gains nothing from a second name for it.
+fn one_of_each<T: PartialEq>(mut functions: Vec<&Function>, effect: impl Fn(&Function) -> T) -> Vec<&Function> {
+    let mut seen = Vec::new();
+    functions.retain(|function| {
+        let effect = effect(function);
+        let is_new = !seen.contains(&effect);
+        seen.push(effect);
+        is_new
+    });
+    functions
 }
 
 fn apply(function: &Function, argument: Value) -> Value {

@@ -51,6 +51,23 @@ fn advice_on_a_fractional_duration_keeps_its_value() {
 }
 
 #[test]
+fn a_time_has_the_common_methods_of_a_duration() {
+    let body = "let wait = secs(2).mul_f64(1.5).saturating_sub(secs(1)).saturating_mul(members - 1);
+        (wait.as_secs_f64() * 1000.0 / secs(4).as_millis() as f64) as _";
+    assert_eq!(judge("09/calculate", 0, &formulas(body))["verdict"]["passed"], true);
+}
+
+#[test]
+fn advice_on_a_duration_lists_each_conversion_once() {
+    let error = step("09/calculate").check(&formulas("ms(1) as u32")).err().unwrap();
+    assert!(error.message.contains("`.as_secs()` gives 0.001"), "{error}");
+    assert!(
+        !error.message.contains("as_secs_f64") && !error.message.contains("as_nanos"),
+        "{error}"
+    );
+}
+
+#[test]
 fn advice_on_scaling_a_duration_names_both_kinds_of_factor() {
     let error = step("09/calculate")
         .check(&formulas("ms(100) * members"))
