@@ -9,26 +9,31 @@ impl Value {
     /// Makes this an integer.
     #[inline(never)]
     pub fn set_int(&mut self, n: i128) {
-        self.overwrite(&Value::Int(n));
+        std::mem::replace(self, Value::Int(n)).discard();
     }
 
     /// Makes this an `f64`.
     #[inline(never)]
     pub fn set_float(&mut self, x: f64) {
-        self.overwrite(&Value::Float(x));
+        std::mem::replace(self, Value::Float(x)).discard();
     }
 
     /// Makes this a `bool`.
     #[inline(never)]
     pub fn set_bool(&mut self, b: bool) {
-        self.overwrite(&Value::Bool(b));
+        std::mem::replace(self, Value::Bool(b)).discard();
     }
 
     /// Makes this a record with `count` fields, and returns them for the caller to overwrite. It reuses the current
     /// fields if there are that many and nothing else refers to them.
     #[inline(never)]
     pub fn set_record(&mut self, variant: usize, count: usize) -> &mut [Value] {
-        if !matches!(self, Value::Record(_, Some(fields)) if fields.len() == count && Rc::strong_count(fields) == 1) {
+        let is_reusable = match self {
+            Value::Record(_, Some(fields)) => fields.len() == count && Rc::strong_count(fields) == 1,
+            Value::Record(_, None) => count == 0,
+            _ => false,
+        };
+        if !is_reusable {
             *self = Value::Record(variant, (count > 0).then(|| (0..count).map(|_| Value::UNIT).collect()));
         }
         let Value::Record(current, fields) = self else {
