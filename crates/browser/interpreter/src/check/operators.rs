@@ -11,6 +11,8 @@ use crate::operators::{BinaryOp, Comparison, Operator, UnaryOp};
 use crate::traits::Trait;
 use crate::types::{BOOL, Head, Type, UNIT};
 
+const OTHER_CAST: &str = "this kind of cast";
+
 /// The types in one use of a binary operator other than `&&` and `||`.
 pub(super) struct Operation {
     operator: Operator,
@@ -282,11 +284,11 @@ impl Checker<'_> {
     pub(super) fn cast(&mut self, cast: &syn::ExprCast) -> Result<Expr> {
         let position = at(&cast.as_token);
         let target = self.annotation(&cast.ty)?;
-        if !target.is_number() || is_block(&cast.expr) {
-            return unsupported(position, "this kind of cast");
+        if !(target.is_number() || target.is_unknown()) || is_block(&cast.expr) {
+            return unsupported(position, OTHER_CAST);
         }
-        // A literal takes the target type if it can.
-        let operand = if is_literal(&cast.expr) {
+        // A literal takes the target type if it can, but learns nothing from `as _`.
+        let operand = if is_literal(&cast.expr) && target.is_number() {
             self.expr(&cast.expr, Some(&target))?
         } else if let syn::Expr::MethodCall(call) = &*cast.expr {
             self.method_call_in_cast(call, None)?
@@ -301,6 +303,9 @@ impl Checker<'_> {
     }
 
     pub(super) fn verify_cast(&self, source: &Type, target: &Type, position: Position) -> Result<()> {
+        if !target.is_number() {
+            return unsupported(position, OTHER_CAST);
+        }
         let data = self.defs.data_of(source);
         let is_plain_enum = data.is_some_and(|data| {
             data.is_enum

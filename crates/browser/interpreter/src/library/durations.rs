@@ -8,7 +8,7 @@ use crate::operators::{BinaryOp, Operator};
 use crate::run::{Exit, Outcome};
 use crate::traits::Trait;
 use crate::types::{Head, IntType, Type};
-use std::time::Duration;
+use std::time::{Duration, TryFromFloatSecsError};
 
 /// The subset has no `u128`, so these are declared with `u64` and allowed only directly inside a cast.
 pub(crate) const RETURN_U128: [&str; 3] = ["as_millis", "as_micros", "as_nanos"];
@@ -26,12 +26,28 @@ pub(super) fn declare(library: &mut Library) {
     );
     data.traits.push(Trait::Sum);
     data.debug = Some(|value, f| std::fmt::Debug::fmt(&native(value), f));
+    declare_float_error(library);
     let mut duration = library.members_of("Duration");
     duration.constant("ZERO", None, |_| Ok(Int(0)));
     duration.constant("MAX", None, |_| Ok(Int(MAX)));
     declare_conversions(&mut duration);
     declare_arithmetic(&mut duration);
     declare_operators(duration.library, &duration.owner);
+}
+
+/// The error is stored as the number that was rejected, from which `std` can make it again to print it.
+fn declare_float_error(library: &mut Library) {
+    fn native(value: &Value) -> TryFromFloatSecsError {
+        Duration::try_from_secs_f64(value.float()).expect_err("this number was rejected")
+    }
+    let error = library.data(
+        "std::time",
+        "TryFromFloatSecsError",
+        "#[derive(Clone, Debug, PartialEq)] struct TryFromFloatSecsError(f64);",
+    );
+    error.traits.extend([Trait::Display, Trait::Eq]);
+    error.debug = Some(|value, f| std::fmt::Debug::fmt(&native(value), f));
+    error.display = Some(|value, f| std::fmt::Display::fmt(&native(value), f));
 }
 
 fn declare_conversions(duration: &mut Members) {
@@ -55,6 +71,15 @@ fn declare_conversions(duration: &mut Members) {
     duration.method("fn from_secs_f64(seconds: f64) -> Self", |call| {
         from_seconds(call.float(0))
     });
+    duration.method(
+        "fn try_from_secs_f64(seconds: f64) -> Result<Self, TryFromFloatSecsError>",
+        |call| {
+            let seconds = call.float(0);
+            // Errors of one kind are equal, so one number stands for each kind.
+            let rejected = Float(if seconds < 0.0 { -1.0 } else { f64::INFINITY });
+            Ok(Value::result(from_seconds(seconds).or(Err(rejected))))
+        },
+    );
     duration.method("const fn as_secs(&self) -> u64", |call| Ok(Int(call.int(0) / SECOND)));
     duration.method("const fn as_millis(&self) -> u64", |call| {
         Ok(Int(call.int(0) / MILLISECOND))

@@ -1,6 +1,6 @@
 //! The methods of the integer types.
 
-use super::{Call, Library, Members};
+use super::{Builtin, Call, Library, Members};
 use crate::Value::{self, Bool, Int};
 use crate::operators::{BinaryOp, UnaryOp};
 use crate::run::{Exit, Outcome, arithmetic};
@@ -8,6 +8,7 @@ use crate::traits::Trait;
 use crate::types::{Head, IntType};
 
 pub(super) fn declare(library: &mut Library) {
+    declare_widths(library);
     let mut int = library.members_of("T");
     declare_bits(&mut int);
     int.constant("MIN", Some(Trait::Integer), |call| Ok(Int(result_type(call).min())));
@@ -81,9 +82,36 @@ pub(super) fn declare(library: &mut Library) {
     });
 }
 
+/// A constant's code sees only its own type, which is `u32` here, so each integer type needs its own `BITS`.
+fn declare_widths(library: &mut Library) {
+    for int in IntType::ALL {
+        let code: Builtin = match int.bits() {
+            8 => |_| Ok(Int(8)),
+            16 => |_| Ok(Int(16)),
+            32 => |_| Ok(Int(32)),
+            _ => |_| Ok(Int(64)),
+        };
+        let (owner, ty) = (Head::Int(int).plain(), Head::Int(IntType::U32).plain());
+        library.declare_constant(Some(&owner), "BITS", ty, code);
+    }
+}
+
 fn declare_bits(int: &mut Members) {
     int.method("fn count_ones<T: Unsigned>(self) -> u32", |call| {
         Ok(Int(call.int(0).count_ones().into()))
+    });
+    int.method("fn count_zeros<T: Unsigned>(self) -> u32", |call| {
+        Ok(Int((receiver_bits(call) - call.int(0).count_ones()).into()))
+    });
+    int.method("fn trailing_ones<T: Unsigned>(self) -> u32", |call| {
+        Ok(Int(call.int(0).trailing_ones().into()))
+    });
+    int.method("fn trailing_zeros<T: Unsigned>(self) -> u32", |call| {
+        Ok(Int(call.int(0).trailing_zeros().min(receiver_bits(call)).into()))
+    });
+    int.method("fn leading_zeros<T: Unsigned>(self) -> u32", |call| {
+        let unused = i128::BITS - receiver_bits(call);
+        Ok(Int((call.int(0).leading_zeros() - unused).into()))
     });
     int.method("fn ilog2<T: Integer>(self) -> u32", |call| {
         match call.int(0).checked_ilog2() {
@@ -106,6 +134,10 @@ fn rotate_left(call: &Call, bits: i128) -> Outcome {
     let (n, int) = (call.int(0), result_type(call));
     let bits = bits.rem_euclid(int.bits().into()) as u32;
     Ok(Int(int.wrap(n << bits | n >> (int.bits() - bits))))
+}
+
+fn receiver_bits(call: &Call) -> u32 {
+    call.receiver.int().expect("the receiver is an integer").bits()
 }
 
 /// The integer type that the call returns, alone or in an `Option`.

@@ -1,7 +1,7 @@
 //! The methods of slices, arrays, `Vec` and `VecDeque`.
 
 use super::sorting::{sort, sort_by_key};
-use super::{Call, Library, Members};
+use super::{Builtin, Call, Library, Members};
 use crate::Value::{self, Bool};
 use crate::run::{Adaptor, Cursor, Exit, Outcome, Pointer, RangeKind, adapt};
 use crate::types::Head;
@@ -170,6 +170,10 @@ fn declare_vec(library: &mut Library) {
     declare_resizing(&mut vec);
     vec.method("fn push(&mut self, item: T)", push_back);
     vec.method("fn pop(&mut self) -> Option<T>", pop_back);
+    vec.method(
+        "fn pop_if(&mut self, f: impl Fn(&mut T) -> bool) -> Option<T>",
+        pop_back_if,
+    );
     vec.method("fn as_slice(&self) -> &[T]", |call| Ok(call.take(0)));
     vec.method("fn insert(&mut self, index: usize, item: T)", insert);
     vec.method("fn remove(&mut self, index: usize) -> T", remove);
@@ -207,6 +211,34 @@ fn declare_deque(library: &mut Library) {
         change(call, shifting_cost(length), |items| items.insert(0, item))
     });
     deque.method("fn pop_front(&mut self) -> Option<T>", pop_front);
+    deque.method(
+        "fn pop_front_if(&mut self, f: impl Fn(&mut T) -> bool) -> Option<T>",
+        |call| pop_if(call, 0, pop_front),
+    );
+    deque.method(
+        "fn pop_back_if(&mut self, f: impl Fn(&mut T) -> bool) -> Option<T>",
+        pop_back_if,
+    );
+}
+
+fn pop_back_if(call: &mut Call) -> Outcome {
+    pop_if(call, items(call).len().saturating_sub(1), pop_back)
+}
+
+/// Calls `pop` if the closure accepts the element at `index`, which it may also change.
+fn pop_if(call: &mut Call, index: usize, pop: Builtin) -> Outcome {
+    let Some(mut item) = items(call).get(index).cloned() else {
+        return Ok(Value::option(None));
+    };
+    let accepted = call.machine.with_pointer(&mut item, |machine, pointer| {
+        machine.apply(&call.args[1], &[pointer.join(&[])])
+    })?;
+    items_mut(call)?[index] = item;
+    if accepted.is_true() {
+        pop(call)
+    } else {
+        Ok(Value::option(None))
+    }
 }
 
 pub(super) fn pop_front(call: &mut Call) -> Outcome {

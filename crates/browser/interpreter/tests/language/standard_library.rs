@@ -61,7 +61,7 @@ const VALID: &[&str] = &[
     "let mut r = 0..a; (&mut r).count();",
     "match Duration::ZERO { Duration::ZERO => {} _ => {} }",
     "let mut m = HashMap::<f64, u32>::new(); m.retain(|_, _| true);",
-    "let n: u64 = a as _;",
+    "let n = a as _; let b: bool = true as _; let m: u64 = n;",
     "} #[derive(Default)] struct S { name: &'static str, list: &'static [u32] } fn f() {",
     "} #[derive(PartialEq, Eq, Hash, Default)] struct S(std::ops::Range<u32>); fn f() {",
     "} #[derive(Clone, Default)] struct S(Box<u32>, std::cmp::Reverse<u32>); fn f() {",

@@ -219,3 +219,63 @@ mod reasons {
         println!("{:?}", Gate { left: 8 }.admit(a));
     }
 }
+
+mod bits {
+    const SLOTS: u32 = u64::BITS - u8::BITS;
+    pub fn run(a: u32, _: f64) {
+        println!("{SLOTS} {} {} {} {}", u32::BITS, i16::BITS, i32::BITS, usize::BITS);
+        let (small, large) = (a as u8, u64::from(a) << 20);
+        println!("{} {} {}", a.trailing_ones(), small.trailing_ones(), u64::MAX.trailing_ones());
+        println!("{} {} {}", a.trailing_zeros(), small.trailing_zeros(), large.trailing_zeros());
+        println!("{} {} {}", a.leading_zeros(), small.leading_zeros(), large.leading_zeros());
+        println!("{} {} {}", a.count_zeros(), small.count_zeros(), large.count_zeros());
+    }
+}
+
+mod inferred_casts {
+    use crate::host::ms;
+    fn halve(n: u8) -> f64 {
+        (n / 2) as _
+    }
+    pub fn run(a: u32, x: f64) {
+        let wide: i64 = x as _;
+        let (wrapped, whole): (u8, f64) = (300 as _, 7 as _);
+        let mut later = a as _;
+        later = halve(later) as _;
+        let flag: u16 = (a > 2) as _;
+        println!("{wide} {wrapped} {whole:?} {later} {flag} {:?}", ms(a as _));
+        println!("{}", [1, 2, 3][(a % 3) as usize] + halve(wide as _) as u32);
+    }
+}
+
+mod conditional_pops {
+    use std::collections::VecDeque;
+    pub fn run(a: u32, _: f64) {
+        let mut times = VecDeque::from([1, 3, 9, 27]);
+        let copy = times.clone();
+        while let Some(old) = times.pop_front_if(|time| *time < a) {
+            println!("{old}");
+        }
+        let last = times.pop_back_if(|time| {
+            *time += 1;
+            *time > a * 9
+        });
+        let mut list = vec![a, 2];
+        println!("{last:?} {times:?} {copy:?} {:?}", list.pop_if(|&mut n| n < a));
+        println!("{:?} {list:?}", list.pop_if(|n| *n > 5));
+    }
+}
+
+mod fallible_durations {
+    use std::time::Duration;
+    pub fn run(_: u32, x: f64) {
+        for seconds in [x, -x, -0.0, -1e-30, 1e30, f64::NAN] {
+            let result = Duration::try_from_secs_f64(seconds);
+            println!("{result:?} {}", result == Duration::try_from_secs_f64(f64::NAN));
+            if let Err(error) = &result {
+                println!("{error}");
+            }
+            println!("{:?}", result.unwrap_or(Duration::MAX));
+        }
+    }
+}
