@@ -79,7 +79,7 @@ impl Compiler {
         let ran = runner::run_without_diagnosis(&program, folder, &|| deadline.has_passed())?;
         ensure!(!ran.stopped, OutOfTime);
         Ok(match verdict::find(&ran, &entry.folder, &test, &tests) {
-            Finding::Passes { .. } => StepResult::new(State::Solved, ""),
+            Finding::Passes { .. } => StepResult::of_pass(&ran.verdicts),
             // The system kills a process when the machine runs out of memory, whoever used it up.
             _ if ran.abnormal.is_some_and(|how| how.contains("signal 9 ")) => {
                 StepResult::stopped("killed by the system")

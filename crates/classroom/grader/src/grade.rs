@@ -82,6 +82,11 @@ impl StepResult {
         }
     }
 
+    /// The result of a step whose tests all passed, with these reports.
+    pub(crate) fn of_pass(reports: &[Report]) -> StepResult {
+        StepResult::new(State::Solved, workbook::verdict::warnings(reports).join("\n"))
+    }
+
     pub(crate) fn of_failure(mut report: Report) -> StepResult {
         // A correct answer can time out on a busy machine.
         if report.kind == Kind::Timeout {

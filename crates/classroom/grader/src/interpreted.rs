@@ -57,6 +57,7 @@ fn run_tests(step: &'static step_runner::Step, source: &str) -> Result<StepResul
         Ok(answer) => answer,
         Err(error) => return Ok(rejected(&error)),
     };
+    let mut reports = Vec::new();
     for test in step.tests.iter().filter(|test| !test.ignored) {
         let outcome = answer
             .run(test.name)
@@ -78,8 +79,9 @@ fn run_tests(step: &'static step_runner::Step, source: &str) -> Result<StepResul
                 }
             });
         }
+        reports.push(report);
     }
-    Ok(StepResult::new(State::Solved, ""))
+    Ok(StepResult::of_pass(&reports))
 }
 
 fn rejected(error: &Error) -> StepResult {

@@ -66,6 +66,12 @@ pub fn find(ran: &Ran, design: &str, step: &str, source: &str) -> Finding {
     find_among(ran, design, step, &tests_in_order(source))
 }
 
+/// The lines to show with a pass, one for each distinct warning of its tests.
+pub fn warnings(reports: &[Report]) -> Vec<String> {
+    let warnings: BTreeSet<&String> = reports.iter().flat_map(|report| &report.warnings).collect();
+    warnings.iter().map(|warning| format!("warning: {warning}")).collect()
+}
+
 /// Like [`find`], for a run of the named tests.
 pub fn find_among(ran: &Ran, design: &str, step: &str, tests: &[String]) -> Finding {
     if ran.passed {
@@ -74,8 +80,7 @@ pub fn find_among(ran: &Ran, design: &str, step: &str, tests: &[String]) -> Find
             .iter()
             .map(|v| v.observed.clone())
             .filter(|o| !o.is_empty());
-        let warnings: BTreeSet<&String> = ran.verdicts.iter().flat_map(|v| &v.warnings).collect();
-        let observed = observed.chain(warnings.into_iter().map(|warning| format!("warning: {warning}")));
+        let observed = observed.chain(warnings(&ran.verdicts));
         let tests = passed_count(&ran.output).unwrap_or_else(|| results(&ran.output).len());
         return Finding::Passes { tests, observed: observed.collect() };
     }

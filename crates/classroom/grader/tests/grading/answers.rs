@@ -71,6 +71,31 @@ fn an_answer_outside_the_subset_is_not_graded() {
     assert!(!class.read("grades/canvas.csv").contains("ann"));
 }
 
+/// Grades a choice for design 04 that passes with a warning, after `edit` has changed its text.
+fn grade_a_pass_with_a_warning(edit: fn(String) -> String, options: &[&str]) {
+    let source = include_str!(
+        "../../../../../solutions/04-retry-storm/styles/step3_choose/borderline_batch_retries_in_two_layers.rs"
+    );
+    let answer = file("ann/exercises/04-retry-storm/src/step3_choose.rs", edit(source.into()));
+    let class = Class::with_whole_clone(&[answer]);
+    class.grade_only(&[&["ann", "--steps=04/choose"], options].concat(), 0);
+    assert_has(
+        &class.read("grades/feedback/ann.html"),
+        &["04/choose: solved", "<p>warning: ", "19 attempts per item"],
+    );
+}
+
+#[test]
+fn the_feedback_on_a_pass_has_its_warnings() {
+    grade_a_pass_with_a_warning(|source| source, &[]);
+}
+
+#[test]
+#[ignore = "slow: compiles answers"]
+fn the_feedback_on_a_compiled_pass_has_its_warnings() {
+    grade_a_pass_with_a_warning(|source| source + "mod outside_the_subset {}", &["--compile"]);
+}
+
 /// An answer after an editor has added attributes and rewritten its imports.
 fn edited((_, source): File, import: &str) -> String {
     let source = String::from_utf8(source).unwrap();
