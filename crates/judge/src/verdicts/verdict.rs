@@ -202,7 +202,7 @@ pub fn fault(design: &str, place: &TestId, fault: &Fault) -> Verdict {
         Fault::Timeout(s) => (
             Kind::Timeout,
             format!("your code did not return within {s} s"),
-            "does one of your loops wait for a condition that can never change?",
+            "does your code sleep, or does a loop wait for a condition that can never change? Simulated time stands still until your code returns",
         ),
     };
     let mut verdict = Verdict::fail(design, place, kind);

@@ -5,7 +5,7 @@
 
 use super::bar::Bar;
 use super::builds::{self, Builds, Name};
-use super::{Session, State, StepResult, compile_error, lines, record};
+use super::{Session, State, StepResult, compile_error, lines, real_clock, record};
 use anyhow::{Context, Result, bail};
 use cli_support::term::say;
 use design_schema::manifest::StepKind;
@@ -118,6 +118,7 @@ fn precheck(session: &Session, at: StepId, sheets: &mut BTreeMap<String, Sheet>)
         return results(State::NotWritten, "the starter is unchanged".into());
     }
     if session.catalogue.kind(at) != StepKind::Predict {
+        say(&real_clock::notes(session, at));
         return Ok(None);
     }
     let short = session.catalogue.short(at);

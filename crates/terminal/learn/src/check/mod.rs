@@ -9,6 +9,7 @@ mod excerpt;
 mod json;
 mod junit;
 mod lines;
+mod real_clock;
 mod record;
 mod result;
 mod run;
@@ -284,6 +285,7 @@ fn judge_step(
     say(&session
         .term
         .tone(Tone::Faint, &format!("· {short}  compiling and checking …\n")));
+    say(&real_clock::notes(session, at));
     let program = match compile(session, at, stop)? {
         Compiled::Built(program) => program,
         Compiled::Failed(_) => {

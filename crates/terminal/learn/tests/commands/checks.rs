@@ -1,6 +1,6 @@
 //! Tests of each outcome of `check`.
 
-use crate::fixture::{DESIGN, Fixture, copy, offered, results, tests_of, verdict};
+use crate::fixture::{DESIGN, Fixture, copy, fail, offered, results, save, tests_of, verdict};
 use std::fs;
 use std::path::Path;
 
@@ -296,4 +296,21 @@ fn a_todo_is_reported_as_not_written() {
         result.out
     );
     assert!(result.out.contains("step4_operate.rs:9"), "{}", result.out);
+}
+
+#[test]
+fn an_answer_that_uses_the_real_clock_gets_a_note_before_its_verdict() {
+    let fixture = Fixture::new();
+    fail(&fixture, "step4_operate", 1, "it hedged too late");
+    let check = |source, arguments: &[&str]| {
+        save(&fixture, "src/step4_operate.rs", source);
+        fixture.learn(&[&["check", "02/operate"], arguments].concat()).out
+    };
+    for arguments in [&[][..], &["--all"]] {
+        let out = check("\nuse std::time::Instant;", arguments);
+        let (before, _) = out.split_once('✗').unwrap();
+        assert!(before.contains("step4_operate.rs:2 uses `time::Instant`"), "{out}");
+        let out = check("use std::time::Duration;", arguments);
+        assert!(out.contains('✗') && !out.contains("note:"), "{out}");
+    }
 }
