@@ -1,7 +1,7 @@
 //! Calls and their arguments.
 
-use super::Checker;
 use super::obligations::Condition;
+use super::{Checker, unknown_type};
 use crate::definitions::{Function, FunctionId};
 use crate::error::{Error, Position, Result, doubtful, invalid, unsupported};
 use crate::ir::{Expr, ExprKind};
@@ -78,6 +78,11 @@ impl Checker<'_> {
         };
         let args: Vec<_> = receiver.into_iter().chain(args).collect();
         for bound in bounds {
+            // An index can also be a range, so it tells `as _` nothing.
+            let is_open_cast = |arg: &Expr| matches!(arg.kind, ExprKind::Cast(_)) && self.resolve(&arg.ty).is_unknown();
+            if bound.required == Trait::Index && args.iter().any(is_open_cast) {
+                return unknown_type(position);
+            }
             self.require_bound(bound, position)?;
         }
         if let Head::Iter { reversible, .. } = result.head {

@@ -80,3 +80,41 @@ fn valid_uses_are_never_called_invalid() {
     let problems: Vec<String> = bodies.iter().zip(VALID).filter_map(problem).collect();
     assert!(problems.is_empty(), "{}", problems.join("\n"));
 }
+
+#[test]
+fn an_inferred_cast_is_accepted_only_where_rustc_can_infer_it() {
+    let bodies = [
+        "let n = a as _;",
+        "[1, 2][a as _];",
+        "vec![1, 2][a as _];",
+        "let n: u32 = vec![1, 2][a as _];",
+        "[1, 2].get(a as _);",
+        "let n: f64 = x * a as _;",
+        "let n: f64 = a as _ * x;",
+        "let n: u64 = 1 + a as _;",
+        "let mut n = 1_u64; n += a as _;",
+        "let n: u64 = 1 << a as _;",
+        "x == a as _;",
+        "x > a as _;",
+        "a as _ == x;",
+        "let n: i64 = -(a as _);",
+        "let n: u64 = (a as _).min(1);",
+        "let n: f64 = true as _;",
+        "let n: u64 = 3_000_000_000 as _;",
+        "let n: u8 = -1 as _;",
+        "let n = a as _ as u64;",
+        "for n in 0..a as _ {}",
+        "f64::from(a as _);",
+        "ms(1) * a as _;",
+        "let n: u64 = [a].iter().map(|n| *n as _).sum();",
+        "let n: Vec<u64> = [a].iter().map(|n| *n as _).collect();",
+        "match a as _ { 0_u8 => {} _ => {} }",
+        "println!(\"{}\", a as _);",
+    ];
+    let compiled = compilable(&bodies);
+    let disagrees = |body: &&str| match first_error(body) {
+        None => !compiled.contains(body),
+        Some(error) => error.kind == ErrorKind::Invalid && compiled.contains(body),
+    };
+    assert_eq!(Vec::from_iter(bodies.into_iter().filter(disagrees)), [""; 0]);
+}
