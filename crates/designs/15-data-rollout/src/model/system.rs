@@ -201,6 +201,20 @@ impl SystemRun {
         self
     }
 
+    /// The outcome of [`SystemRun::finish`], without simulating the events that can no longer affect it.
+    pub fn into_outcome(mut self) -> Outcome {
+        const EVENTS_BETWEEN_LOOKS: u64 = 64;
+        while self.advance(EVENTS_BETWEEN_LOOKS) {
+            if let Part::Fleet(fleet) = self.sim.node_mut(FLEET)
+                && fleet.is_settled()
+            {
+                fleet.skip_to_end();
+                break;
+            }
+        }
+        self.outcome().clone()
+    }
+
     /// The measurements so far.
     pub fn outcome(&self) -> &Outcome {
         &self.sim.only::<Fleet>().outcome

@@ -165,14 +165,14 @@ impl Experiment for Measured {
 
     fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let (system, watched) = (system.variant(seed), Rc::new(Cell::new(Watched::default())));
-        let run = SystemRun::new(&system, Box::new(Watcher(answer(), Rc::clone(&watched))), seed).finish();
+        let outcome = SystemRun::new(&system, Box::new(Watcher(answer(), Rc::clone(&watched))), seed).into_outcome();
         let watched = watched.get();
         Measured {
-            totals: totals_of(run.outcome()),
+            totals: totals_of(&outcome),
             stops: watched
                 .trigger
                 .map_or_else(Stops::default, |trigger| cause_of_stop(answer, &trigger)),
-            history: History::of(&system, run.outcome(), watched),
+            history: History::of(&system, &outcome, watched),
             ..Measured::default()
         }
     }

@@ -7,6 +7,7 @@ use designs::data_rollout::operate::{
     made_up_rollouts, made_up_spikes, regional_fault, slow_leak,
 };
 use designs::data_rollout::rules::Staged;
+use designs::data_rollout::system::{Outcome, System, SystemRun};
 use designs::data_rollout::{Answer, DESIGN, Next, Observation, Policy, hours, minutes};
 use judge::Percent;
 
@@ -28,6 +29,21 @@ fn all_scenarios() -> Vec<Scenario> {
 fn recording_changes_no_measurement() {
     for scenario in [good_change(), bad_change_on_a_noisy_day()] {
         assert_recording_changes_nothing::<Entry, _, _>(scenario, &|| Box::new(SAFE));
+    }
+}
+
+#[test]
+fn skipping_the_end_of_a_settled_run_changes_no_measurement() {
+    let hasty = Staged { bake: minutes(10), reads: 0, ..SAFE };
+    for scenario in all_scenarios() {
+        let system = System { end: hours(14), ..scenario.spec.system };
+        for plan in [SAFE, hasty] {
+            let start = || SystemRun::new(&system, Box::new(plan), 1);
+            let (skipped, whole) = (start().into_outcome(), start().finish().outcome().clone());
+            // The exposure is added up in fewer steps, which changes its rounding.
+            assert!((skipped.exposure - whole.exposure).abs() < 1e-9);
+            assert_eq!(Outcome { exposure: whole.exposure, ..skipped }, whole);
+        }
     }
 }
 

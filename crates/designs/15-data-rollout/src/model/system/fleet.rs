@@ -1,6 +1,7 @@
 //! The fleet: all machines, the rollout's stages, the kill switch and the on-call engineer.
 
 mod recovery;
+mod settled;
 
 use super::journal::Entry;
 use super::measure::{Minute, Outcome};
@@ -205,6 +206,9 @@ impl Fleet {
 
     /// The fraction of the fleet's requests that fail because of the change.
     fn failing(&self, now: Time) -> f64 {
+        if self.system.fault.is_none() {
+            return 0.0;
+        }
         let mut failing = f64::from(self.down_by_change);
         for (stage, up) in self.running_updated.iter().enumerate() {
             for (region, machines) in up.iter().enumerate() {
@@ -244,14 +248,18 @@ impl Fleet {
             cx.set_timer(self.system.on_call_response_time, tag(ON_CALL, 0, 0));
         }
         if now >= self.system.end {
-            journal::record(now, || Entry::Ended {
-                minutes: self.outcome.minutes.clone(),
-                spikes: self.spikes.iter().map(|from| *from..*from + SPIKE_DURATION).collect(),
-            });
+            self.record_end();
             cx.stop();
         } else {
             cx.set_timer(minutes(1), tag(MINUTE, 0, 0));
         }
+    }
+
+    fn record_end(&self) {
+        journal::record(self.system.end, || Entry::Ended {
+            minutes: self.outcome.minutes.clone(),
+            spikes: self.spikes.iter().map(|from| *from..*from + SPIKE_DURATION).collect(),
+        });
     }
 
     /// Deploys the change to the current stage's machines.
@@ -363,16 +371,16 @@ impl Fleet {
             .iter()
             .any(|from| (*from..*from + SPIKE_DURATION).contains(&now));
         let usual = system.errors + if spike { SPIKE_ERRORS } else { 0.0 };
-        let (mut regions, mut changed, mut unchanged) = ([Group::default(); 5], Group::default(), Group::default());
-        for (i, m) in self.machines.iter().enumerate() {
-            let group = if m.updated {
-                &mut regions[System::region(i)]
-            } else {
-                &mut unchanged
-            };
-            group.machines += 1;
-            group.down += u32::from(m.state != State::Up);
+        // Until the change is stopped, the updated machines are the first ones.
+        let (updated, others) = self.machines.split_at(self.exposed as usize);
+        let (mut regions, mut changed) = ([Group::default(); 5], Group::default());
+        for (i, m) in updated.iter().enumerate() {
+            let region = &mut regions[System::region(i)];
+            region.machines += 1;
+            region.down += u32::from(m.state != State::Up);
         }
+        let down = others.iter().filter(|m| m.state != State::Up).count() as u32;
+        let mut unchanged = Group { machines: others.len() as u32, down, ..Group::default() };
         let mut failed = 0.0;
         for (i, region) in regions.iter_mut().enumerate() {
             let mut failing = 0.0;
