@@ -12,7 +12,7 @@
 //!
 //! - crash 40% or more of the updated machines;
 //! - cause a leak from the first stage on, which fails requests after 3 h;
-//! - lie dormant for days or months, then crash machines;
+//! - lie dormant for up to 90 days, then crash machines;
 //! - fail 5% or more of requests, in any one region or in all.
 
 use designs::data_rollout::{Answer, Group, Next, Observation, Policy, Time, hours, minutes, percent};

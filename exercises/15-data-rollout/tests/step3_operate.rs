@@ -92,8 +92,8 @@ fn contains_faults_that_appear_later() {
 }
 
 /// Made-up rollouts of a good change. Spikes add up to 30 percentage points to the whole fleet's
-/// error rate, for up to 6 h in all, and scattered restarts come and go. The rollout may pause, but
-/// must finish within 24 h once they end.
+/// error rate, for up to 6 h in all, and scattered restarts come and go. The rollout may pause while
+/// either is in progress, but must finish within 24 h, not counting that time.
 #[test]
 fn lets_a_good_change_through_a_larger_spike() {
     operate::made_up_spikes().run(answer).assert_passes();

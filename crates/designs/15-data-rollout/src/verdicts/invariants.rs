@@ -71,7 +71,7 @@ const FAULTS: [Fault<Case>; 11] = [
 ];
 
 /// The good changes.
-const NOISY_DAYS: [Fault<Case>; 2] = [
+const NOISY_DAYS: [Fault<Case>; 3] = [
     Fault {
         cases: 18,
         draw: |draw| Case {
@@ -81,6 +81,14 @@ const NOISY_DAYS: [Fault<Case>; 2] = [
         },
     },
     Fault { cases: 6, draw: |draw| Case { restarts: Some(restarts(draw, END)), ..QUIET_DAY } },
+    // The noisy day's spikes, but large ones, until long after the deadline. Random series are seldom this long.
+    Fault {
+        cases: 1,
+        draw: |draw| Case {
+            spikes: Some(Noise { from: 0, count: 12, lasts: minutes(10), gap: hours(3), size: draw.size(1..=30) }),
+            ..QUIET_DAY
+        },
+    },
 ];
 
 /// A good change, with no noise.

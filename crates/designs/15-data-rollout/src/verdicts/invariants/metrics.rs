@@ -55,10 +55,12 @@ pub(super) struct Check {
     pub(super) crashed: u32,
     /// The fraction of the fleet's requests that fail because of the change.
     pub(super) failing: f64,
+    /// Whether a spike or unrelated restarts are in progress.
+    pub(super) is_noisy: bool,
 }
 
 impl Episodes {
-    pub(super) fn end(self) -> Time {
+    fn end(self) -> Time {
         let Noise { count, lasts, gap, .. } = self.noise;
         self.start + (lasts + gap) * count - gap
     }
@@ -168,7 +170,8 @@ impl Rollout {
             self.reads += f64::from(running) / 24.0;
         }
         seen.reads = self.reads.ceil() as u32;
-        Check { seen, crashed, failing: failing / f64::from(FLEET_SIZE) }
+        let is_noisy = spike.is_some() || self.restarting(now).next().is_some();
+        Check { seen, crashed, failing: failing / f64::from(FLEET_SIZE), is_noisy }
     }
 
     /// The machines that are down for unrelated reasons.

@@ -6,7 +6,7 @@ use crate::model::policy::{Answer, Next, Observation};
 use crate::model::system::{REGIONS, hours, in_hours};
 use sim::Time;
 
-/// The task's deadline. It counts from the end of the noise, because a policy may pause until then.
+/// The task's deadline. Only the time without noise counts towards it, because a policy may pause during noise.
 const DEADLINE: Time = hours(24);
 /// The most harm that any scenario allows, in fleet-minutes.
 const MAX_HARM: f64 = 0.5;
@@ -43,10 +43,12 @@ pub(super) struct Failure {
     pub(super) harm: f64,
 }
 
-/// What the checks so far have shown of the defect.
+/// What the checks so far have shown.
 #[derive(Default)]
 struct History {
-    /// How long it has been visible without a break. A spike is a break, because a policy may wait one out.
+    /// How long there has been no noise, in all.
+    quiet_for: Time,
+    /// How long the defect has been visible without a break. A spike is a break, because a policy may wait one out.
     visible_for: Time,
     /// Its size over that time, in percent × hours.
     evidence: f64,
@@ -55,6 +57,9 @@ struct History {
 
 impl History {
     fn add(&mut self, check: &Check) {
+        if !check.is_noisy {
+            self.quiet_for += CHECK;
+        }
         self.harm += check.failing * CHECK.as_secs() / 60.0;
         if is_visible(check) && check.seen.unchanged.errors == USUAL_ERRORS {
             self.visible_for += CHECK;
@@ -79,7 +84,7 @@ fn run_with_history(rollout: &mut Rollout, mut policy: Answer, history: &mut His
         history.add(&check);
         let next = policy.next(&check.seen);
         let mistake = match rollout.defect {
-            None => good_change_mistake(rollout, now, next),
+            None => good_change_mistake(history, next),
             Some(_) if now <= rollout.onset => mistake_before_onset(rollout, next),
             Some(defect) => bad_change_mistake(rollout, defect, &check, history, next),
         };
@@ -126,12 +131,10 @@ fn is_severe(check: &Check) -> bool {
     size(check) >= (SEVERE_ERRORS as f64).max(10.0 * unchanged.errors.0)
 }
 
-fn good_change_mistake(rollout: &Rollout, now: Time, next: Next) -> Option<Mistake> {
-    let noise = [rollout.spikes, rollout.restarts].into_iter().flatten();
-    let quiet_from = noise.map(|episodes| episodes.end()).max().unwrap_or(Time::ZERO);
+fn good_change_mistake(past: &History, next: Next) -> Option<Mistake> {
     match next {
         Next::Advance => None,
-        Next::Hold => (now > quiet_from + DEADLINE).then_some(Mistake::HoldsGoodChange),
+        Next::Hold => (past.quiet_for > DEADLINE).then_some(Mistake::HoldsGoodChange),
         Next::Rollback | Next::UseLastGood => Some(Mistake::StopsGoodChange),
     }
 }

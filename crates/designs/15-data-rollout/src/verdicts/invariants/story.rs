@@ -138,7 +138,7 @@ fn texts(mistake: Mistake) -> [&'static str; 4] {
             "A good change was stuck",
             "is still holding in",
             GOOD,
-            "what is your policy still waiting for, after a day of normal metrics?",
+            "what is your policy still waiting for, after a total of 24 h with normal metrics?",
         ],
         Mistake::StopsGoodChange => [
             "A good change was stopped",
