@@ -11,7 +11,8 @@ pub use crate::lab::recording::record;
 pub use crate::lab::sampling::sample;
 pub use crate::model::system::journal::Entry;
 pub use crate::model::system::sampling::{errors, poisson};
-pub use crate::verdicts::invariants::rules::{CoarseOutcome, coarse_regional_fault};
+pub use crate::verdicts::invariants::harm::coarse_harm;
+pub use crate::verdicts::invariants::rules::{CoarseOutcome, coarse_verdict};
 pub use crate::verdicts::trial::example::story::shown_checks;
 
 /// In the attack step, a plan lets a fault through if it causes at least this much harm.

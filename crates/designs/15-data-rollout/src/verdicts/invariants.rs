@@ -1,5 +1,6 @@
 //! Takes a policy through made-up rollouts, whose faults and noise vary more than the scenarios' do.
 
+pub(crate) mod harm;
 mod metrics;
 pub(crate) mod rules;
 mod story;

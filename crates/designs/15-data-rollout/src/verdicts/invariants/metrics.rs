@@ -4,16 +4,14 @@
 //! left to chance. It differs from the [simulator](crate::model::system) in these ways:
 //!
 //! - Error rates are exact, reads accrue evenly, and machines take turns to restart.
-//! - Time moves from check to check, and each check's failure rate stands for the whole five minutes before it.
-//! - It ends with the policy's last call. The harm during a rollback, during recovery and after the last stage is left
-//!   out, as are the store and manual repairs.
-//! - There is no on-call engineer to stop a change that the policy misses.
+//! - Crashed machines never recover, so there is no store and there are no manual repairs.
 //!
-//! The `coarse_model` test compares the two models on one regional fault.
+//! [`rules`](super::rules) judges the policy's own decisions, so it ends with the last call, and no on-call engineer
+//! steps in. [`harm`](super::harm) follows errors to their end. The `coarse_model` test compares both with the simulator.
 
-use super::{CHECK, Case, Defect, LAST, Moment, Noise, Onset};
+use super::{CHECK, Case, Defect, LAST, Moment, Noise, Onset, QUIET_DAY};
 use crate::model::policy::Observation;
-use crate::model::system::{System, hours, minutes};
+use crate::model::system::{REGIONS, System, hours, minutes};
 use crate::verdicts::probes::with_errors;
 use judge::{Percent, percent};
 use sim::Time;
@@ -53,7 +51,7 @@ pub(super) struct Check {
     pub(super) seen: Observation,
     /// How many machines the change has crashed.
     pub(super) crashed: u32,
-    /// The fraction of the fleet's requests that fail because of the change.
+    /// The fraction of the fleet's requests that have failed because of the change since the previous check.
     pub(super) failing: f64,
     /// Whether a spike or unrelated restarts are in progress.
     pub(super) is_noisy: bool,
@@ -111,6 +109,25 @@ impl Rollout {
         }
     }
 
+    /// The counterpart of a simulated system whose change causes errors: a leak, or sudden ones from the first read.
+    pub(super) fn like(system: &System) -> Rollout {
+        let defect = system.fault.map(|fault| Defect::Errors {
+            percent: (100.0 * fault.fails).round() as u64,
+            region: fault.region,
+            ramp: (fault.ramp > Time::ZERO).then_some(fault.ramp),
+        });
+        Rollout::new(Case { defect, onset: Onset::At(0), ..QUIET_DAY }, &[system.read_from])
+    }
+
+    /// The fraction of the fleet's requests that the defect's errors fail, if this many updated machines are down in
+    /// each region.
+    pub(super) fn failing(&self, down: [u32; 5], now: Time) -> f64 {
+        let updated = UPDATED[self.stage_starts.len() - 1];
+        let running = |region: usize| updated / 20 * REGIONS[region] as u32 - down[region];
+        let failing = (0..REGIONS.len()).map(|region| f64::from(running(region)) * self.added_errors(region, now));
+        failing.sum::<f64>() / 100.0 / f64::from(FLEET_SIZE)
+    }
+
     /// The percentage of the updated machines' requests in a region that the defect fails.
     fn added_errors(&self, region: usize, now: Time) -> f64 {
         let Some(Defect::Errors { percent, region: only, ramp }) = self.defect else {
@@ -134,8 +151,7 @@ impl Rollout {
         let stage = self.stage_starts.len();
         let spike = self.spikes.filter(|spikes| spikes.elapsed(now).is_some());
         let control = USUAL_ERRORS + percent(spike.map_or(0.0, |spike| spike.noise.size as f64));
-        let added: [f64; 5] = from_fn(|region| self.added_errors(region, now));
-        let errors = added.map(|added| Percent((control.0 + added).min(100.0)));
+        let errors = from_fn(|region| Percent((control.0 + self.added_errors(region, now)).min(100.0)));
         let mut seen = with_errors(stage as u32, now - self.stage_starts[stage - 1], errors, 0);
         (seen.since_start, seen.unchanged.errors, seen.unchanged.down) = (now, control, 0);
 
@@ -154,15 +170,14 @@ impl Rollout {
             }
         }
 
-        let (mut running, mut reported, mut failing) = (0, 0.0, f64::from(crashed));
-        for (region, added) in seen.regions.iter_mut().zip(added) {
+        let (mut running, mut reported) = (0, 0.0);
+        for region in &mut seen.regions {
             let up = region.machines - region.down;
             if up == 0 {
                 region.errors = percent(0);
             }
             running += up;
             reported += f64::from(up) * region.errors.0;
-            failing += f64::from(up) * added / 100.0;
         }
         (seen.changed.down, seen.changed.errors) = (updated - running, Percent(reported / f64::from(running.max(1))));
         if !self.is_dormant || now > self.onset {
@@ -171,7 +186,9 @@ impl Rollout {
         }
         seen.reads = self.reads.ceil() as u32;
         let is_noisy = spike.is_some() || self.restarting(now).next().is_some();
-        Check { seen, crashed, failing: failing / f64::from(FLEET_SIZE), is_noisy }
+        // A leak grows linearly between checks, so its rate at the midpoint is its mean.
+        let erring = self.failing(seen.regions.map(|region| region.down), now - CHECK / 2);
+        Check { seen, crashed, failing: erring + f64::from(crashed) / f64::from(FLEET_SIZE), is_noisy }
     }
 
     /// The machines that are down for unrelated reasons.

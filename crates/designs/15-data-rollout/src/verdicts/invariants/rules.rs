@@ -1,9 +1,9 @@
 //! Runs a made-up rollout, and judges each decision by the task's rules.
 
 use super::metrics::{Check, Rollout, UPDATED, USUAL_ERRORS};
-use super::{CHECK, Case, Defect, Onset, QUIET_DAY, SEVERE_ERRORS, SMALLEST_CRASH, SMALLEST_ERRORS};
+use super::{CHECK, Defect, SEVERE_ERRORS, SMALLEST_CRASH, SMALLEST_ERRORS};
 use crate::model::policy::{Answer, Next, Observation};
-use crate::model::system::{REGIONS, hours, in_hours};
+use crate::model::system::{REGIONS, System, hours, in_hours};
 use sim::Time;
 
 /// The task's deadline. Only the time without noise counts towards it, because a policy may pause during noise.
@@ -180,11 +180,9 @@ pub struct CoarseOutcome {
     pub passes: bool,
 }
 
-/// Rolls out a change in the coarse model, which fails a percentage of one region's requests from the start.
-pub fn coarse_regional_fault(percent: u64, region: usize, policy: Answer) -> CoarseOutcome {
-    let defect = Defect::Errors { percent, region: Some(region), ramp: None };
-    let case = Case { defect: Some(defect), onset: Onset::At(0), ..QUIET_DAY };
+/// Judges a policy on the coarse model's version of a system whose change causes errors.
+pub fn coarse_verdict(system: &System, policy: Answer) -> CoarseOutcome {
     let mut history = History::default();
-    let failure = run_with_history(&mut Rollout::new(case, &[Time::ZERO]), policy, &mut history);
+    let failure = run_with_history(&mut Rollout::like(system), policy, &mut history);
     CoarseOutcome { harm: history.harm, passes: failure.is_none() }
 }
