@@ -62,13 +62,16 @@ fn contains_a_dormant_fault() {
         .assert_passes();
 }
 
-/// The rows make 5% of requests fail in one region, which varies from run to run.
+/// The rows make 5% of requests fail in one region, which varies from run to run. Later-stage harm
+/// has no limit. It is the mean harm in 72 h if those errors instead begin 15 minutes, 1 h or 3 h
+/// after the second or third stage does.
 #[test]
 fn contains_a_regional_fault() {
     operate::regional_fault()
         .run(answer)
         .harm(at_most(0.5))
         .data_freeze(at_most(hours(1)))
+        .measure_later_stage_harm()
         .assert_passes();
 }
 

@@ -106,13 +106,18 @@ pub(crate) fn good_changes(policy: &dyn Fn() -> Answer) -> Option<Counterexample
 }
 
 fn first_failure(faults: &[Fault<Case>], policy: &dyn Fn() -> Answer) -> Option<Counterexample> {
-    // A rehearsal finds the policy's own bake times, which place each case's moments.
-    let mut rehearsal = metrics::Rollout::new(QUIET_DAY, &[]);
-    rules::run(&mut rehearsal, policy());
+    let stage_starts = rehearse(policy());
     search(faults, |case| {
-        let mut rollout = metrics::Rollout::new(case, &rehearsal.stage_starts);
+        let mut rollout = metrics::Rollout::new(case, &stage_starts);
         rules::run(&mut rollout, policy()).map(|failure| story::explain(&rollout, &failure))
     })
+}
+
+/// When each stage begins on a quiet day. The policy's own bake times place each case's moments.
+fn rehearse(policy: Answer) -> Vec<Time> {
+    let mut rehearsal = metrics::Rollout::new(QUIET_DAY, &[]);
+    rules::run(&mut rehearsal, policy);
+    rehearsal.stage_starts
 }
 
 /// One made-up rollout.

@@ -9,6 +9,7 @@ use crate::lab::comparison::Pair;
 use crate::model::policy::{Answer, Next, Observation, Policy};
 use crate::model::rules::AlwaysAdvance;
 use crate::model::system::{Outcome, System, SystemRun, Totals, in_hours};
+use crate::verdicts::invariants::harm;
 use crate::verdicts::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
@@ -19,7 +20,7 @@ use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
 use feedback::{History, Watched};
 use judge::replay::Lab;
-use judge::{Bound, Percent};
+use judge::{Bound, Percent, at_most};
 use sim::Time;
 use sim::parts::Merge;
 use std::cell::Cell;
@@ -37,6 +38,8 @@ pub struct Measured {
     pub stops: Stops,
     /// The policy's responses to made-up inputs.
     pub probes: Probes,
+    /// The harm if the scenario's fault appears only in a later stage. It is measured only for a regional fault.
+    later_stage_harm: Option<f64>,
     /// The course of the runs.
     pub(crate) history: History,
 }
@@ -181,8 +184,10 @@ impl Experiment for Measured {
         example::of(run)
     }
 
-    fn probe(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
+    fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
         self.probes = probe_policy(answer);
+        let is_regional = system.fault.is_some_and(|fault| fault.region.is_some());
+        self.later_stage_harm = is_regional.then(|| harm::from_later_stages(system, answer));
     }
 
     /// Compares the answer with a policy that always advances.
@@ -265,6 +270,27 @@ pub(crate) static HARM: Metric<Measured, f64> = Metric {
     unit: "fleet-minutes",
     format: |value, _| format_harm(value),
     phrase: "of harm",
+};
+
+static LATER_STAGE_HARM: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "later_stage_harm",
+        axis: Axis::Failure,
+        name: "later-stage harm",
+        success_share: false,
+        ask: "for how long does your policy watch the second and third stages?",
+    },
+    measure: |e| e.later_stage_harm.expect("the scenario has a regional fault"),
+    to_number: |value| value,
+    unit: "fleet-minutes",
+    format: |value, _| {
+        if value.is_finite() {
+            format_harm(value)
+        } else {
+            "∞".into()
+        }
+    },
+    phrase: "of harm in 72 h, if the fault appears only in a later stage",
 };
 
 pub(crate) static MANUAL_REPAIRS: Metric<Measured, f64> = Metric {
@@ -382,4 +408,12 @@ design_kit::define_trial! {
 
     /// The percentage of good changes that were stopped.
     fn good_changes_stopped(Bound<Percent>) = GOOD_CHANGES_STOPPED;
+}
+
+impl Trial {
+    /// Adds the harm from a regional fault that appears only in a later stage to the scorecard. It has no limit,
+    /// because the task lets a policy trade it for a faster rollout.
+    pub fn measure_later_stage_harm(self) -> Self {
+        Self(self.0.require(&LATER_STAGE_HARM, at_most(f64::INFINITY)))
+    }
 }

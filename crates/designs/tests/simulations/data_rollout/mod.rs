@@ -3,6 +3,7 @@
 mod chapter;
 mod coarse_model;
 mod feedback;
+mod later_stages;
 mod model;
 mod operate;
 mod recording;

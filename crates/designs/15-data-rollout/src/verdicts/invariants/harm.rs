@@ -1,10 +1,31 @@
 //! Measures the harm from errors in the coarse model, including what follows the policy's last call.
 
-use super::CHECK;
 use super::metrics::{Rollout, UPDATED};
+use super::{CHECK, rehearse};
 use crate::model::policy::{Answer, Next};
-use crate::model::system::{System, minutes};
+use crate::model::system::{System, hours, minutes};
 use sim::Time;
+
+/// How long after a later stage begins its fault appears. The longest is the brief's leak's.
+const LATER_STAGE_DELAYS: [Time; 3] = [minutes(15), hours(1), hours(3)];
+
+/// The mean harm if each of the system's faults appears only some time after the second or third stage begins, as one
+/// that depends on load might. The canary never shows it, so only the later bakes can.
+pub(crate) fn from_later_stages(system: &System, policy: &dyn Fn() -> Answer) -> f64 {
+    let stage_starts = rehearse(policy());
+    let mut harms = Vec::new();
+    for stage in [1, 2] {
+        // A stage that is never reached causes no fault.
+        let start = stage_starts.get(stage).copied().unwrap_or(system.end);
+        for delay in LATER_STAGE_DELAYS {
+            for &fault in &system.fault_variants {
+                let later = System { fault: Some(fault), read_from: start + delay, ..system.clone() };
+                harms.push(coarse_harm(&later, policy()));
+            }
+        }
+    }
+    harms.iter().sum::<f64>() / harms.len() as f64
+}
 
 /// The harm in fleet-minutes, until a rollback, the kill switch or the end of the run. `system` must have errors as its
 /// fault, because crashed machines would take time to recover.
