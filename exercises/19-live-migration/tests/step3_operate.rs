@@ -6,6 +6,8 @@ use live_migration::step3_operate::answer;
 /// 60 servers send 1,000 writes/s, with no fault. A write is missing if it was acknowledged, but
 /// wasn't on the target when that took writes. It fails if its client gets an error. The pause is
 /// the time for which writes are rejected. Having both databases costs $20/h.
+/// One measure has no limit: the writes that would fail if a DNS change took another 60 s to
+/// publish, and servers cached addresses for 30 s. A proxy would still switch immediately.
 #[test]
 fn migrates_in_steady_state() {
     operate::steady_state()
@@ -15,6 +17,7 @@ fn migrates_in_steady_state() {
         .failed_writes(at_most(500))
         .total_pause(at_most(secs(75)))
         .cost(at_most(1_400))
+        .measure_slow_dns()
         .assert_passes();
 }
 

@@ -123,6 +123,19 @@ pub fn run(system: &System, script: Script) -> Outcome {
 pub(crate) fn run_with_older_connections(system: &System, script: Script, older_by: Time) -> Outcome {
     let mut operator = Operator::new(system, script);
     operator.cluster.clients.age_connections(older_by);
+    run_to_end(operator)
+}
+
+/// Runs a migration in which DNS is as slow as the debrief's sources say: Route 53 generally publishes a change within
+/// 60 s (`route53editing`), and the JVM caches an address for 30 s, whatever the TTL (`openjdk17security`).
+pub(crate) fn run_with_slow_dns(system: &System, script: Script) -> Outcome {
+    let mut operator = Operator::new(system, script);
+    let clients = &mut operator.cluster.clients;
+    (clients.publish_delay, clients.cache_for) = (secs(60), secs(30));
+    run_to_end(operator)
+}
+
+fn run_to_end(operator: Operator) -> Outcome {
     let mut run = SystemRun::of(operator);
     run.simulation.run_to_end();
     run.outcome().clone()

@@ -3,5 +3,6 @@
 mod feedback;
 mod model;
 mod ordering;
+mod slow_dns;
 mod steps;
 mod timing;

@@ -38,6 +38,10 @@ pub(super) struct Clients {
     pub(super) servers: Vec<Server>,
     /// Where the DNS name points.
     pub(super) name: Db,
+    /// How long a change to the name takes to reach servers that look it up. A proxy doesn't wait for it.
+    pub(super) publish_delay: Time,
+    /// How long a server caches an address.
+    pub(super) cache_for: Time,
 }
 
 impl Clients {
@@ -50,7 +54,12 @@ impl Clients {
             cached: Db::Old,
             cache_expires: Time::ZERO,
         };
-        Clients { servers: (1..=SERVERS).map(server).collect(), name: Db::Old }
+        Clients {
+            servers: (1..=SERVERS).map(server).collect(),
+            name: Db::Old,
+            publish_delay: Time::ZERO,
+            cache_for: TTL,
+        }
     }
 
     pub(super) fn age_connections(&mut self, by: Time) {
@@ -77,7 +86,7 @@ impl Clients {
         }
         for (number, server) in (1..).zip(&mut self.servers) {
             server.cached = server.look_up(self.name, now);
-            server.cache_expires = now + TTL * number / SERVERS;
+            server.cache_expires = now + self.publish_delay + self.cache_for * number / SERVERS;
         }
         self.name = db;
     }

@@ -1,7 +1,7 @@
 //! The objectives that tests can set limits on.
 
 use super::{Evidence, Measured, Run};
-use crate::model::system::{HORIZON, in_hours};
+use crate::model::system::{HORIZON, in_hours, run_with_slow_dns};
 use design_kit::Axis;
 use design_kit::example::duration;
 use design_kit::format::{counted, grouped};
@@ -16,6 +16,15 @@ fn time(e: &Evidence, measure: fn(&Run) -> Option<Time>) -> Time {
 /// The model's writes are flows, so their totals have fractions.
 fn whole(e: &Evidence, measure: fn(&Run) -> f64) -> u64 {
     e.run.as_ref().map_or(0.0, measure).round() as u64
+}
+
+/// Repeats the run with slow DNS.
+fn failed_with_slow_dns(e: &Evidence) -> f64 {
+    let (Some(run), Some(runbook)) = (&e.run, &e.runbook) else {
+        return 0.0;
+    };
+    let outcome = run_with_slow_dns(&run.system, runbook.clone().into());
+    outcome.latest().failed.round()
 }
 
 fn format_time(value: Time, _limit: Time) -> String {
@@ -86,6 +95,27 @@ pub(crate) static FAILED: Metric<Measured, u64> = Metric {
     phrase: "failed",
 };
 
+static SLOW_DNS_FAILURES: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "slow_dns_failures",
+        axis: Axis::Performance,
+        name: "failed writes if DNS is slow",
+        success_share: false,
+        ask: "where does a server connect if it still has the old address?",
+    },
+    measure: failed_with_slow_dns,
+    to_number: |value| value,
+    unit: "",
+    format: |value, _| {
+        if value.is_finite() {
+            counted(value as u64, "write")
+        } else {
+            "∞".into()
+        }
+    },
+    phrase: "would fail with slow DNS",
+};
+
 pub(crate) static PAUSE: Metric<Measured, Time> = Metric {
     objective: Objective {
         key: "total_pause",
@@ -142,5 +172,11 @@ impl Trial {
     /// A database must have every acknowledged write whenever it takes writes from clients.
     pub fn no_missing_writes(self) -> Self {
         Self(self.0.require(&MISSING, at_most(0)))
+    }
+
+    /// Adds the writes that would fail with slow DNS to the scorecard. They have no limit, because the task's DNS is
+    /// fast.
+    pub fn measure_slow_dns(self) -> Self {
+        Self(self.0.require(&SLOW_DNS_FAILURES, at_most(f64::INFINITY)))
     }
 }
