@@ -12,16 +12,26 @@ use design_kit::format::{fraction, percentage_near_limit};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};
 use design_kit::journal;
 use judge::Percent;
+use std::array::from_fn;
 
 /// The ranges are the task's. Without a rise, a run that gets no machines is no harder than the start of one that does.
 static FAULTS: [Fault<Case>; 4] = [
-    Fault { cases: 16, draw: |draw| Case::draw(System::default(), draw.size(45..=80), draw) },
+    // Every utilisation in turn, so that a policy with a table of thresholds has no gap to hide in, whatever the seeds.
+    Fault {
+        cases: 2 + UTILISATIONS as u64,
+        draw: |draw| {
+            let highest_first: [u64; UTILISATIONS] = from_fn(|below| 80 - below as u64);
+            Case::draw(System::default(), draw.one_of(&highest_first), draw)
+        },
+    },
     Fault { cases: 6, draw: |draw| Case::draw(surge(draw), draw.size(60..=74), draw) },
     // Low utilisation invites a large first step, so this range starts from its other end.
     Fault { cases: 6, draw: |draw| Case::draw(surge(draw), draw.count(45..=59), draw) },
     Fault { cases: 8, draw: |draw| Case::draw(growth(draw), draw.size(45..=74), draw) },
 ];
 
+/// The whole percentages from 45 to 80. After its first two cases, a search takes each of this many options once.
+const UTILISATIONS: usize = 36;
 /// The scenarios' limit on minutes of downtime in the healthy regions.
 const MAX_DOWNTIME: f64 = 0.5;
 /// The scenarios require a mean of 95%, and a policy that only just meets that falls short in some runs.
