@@ -5,9 +5,9 @@
 
 use crate::model::system::hours;
 use crate::verdicts::trial::{
-    DATA_FREEZE, Evidence, GOOD_CHANGES_STOPPED, HARM, MANUAL_REPAIRS, ROLLOUT_TIME, format_harm, format_percent,
-    format_time,
+    DATA_FREEZE, Evidence, GOOD_CHANGES_STOPPED, HARM, MANUAL_REPAIRS, ROLLOUT_TIME, format_percent, format_time,
 };
+use crate::verdicts::wording::format_harm;
 use design_kit::trial::{Misconception, Objective};
 use sim::Time;
 

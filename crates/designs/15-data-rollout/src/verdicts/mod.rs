@@ -11,3 +11,4 @@ pub mod predict;
 mod probes;
 mod scenarios;
 pub mod trial;
+mod wording;

@@ -11,6 +11,7 @@ use crate::model::rules::AlwaysAdvance;
 use crate::model::system::{Outcome, System, SystemRun, Totals, in_hours};
 use crate::verdicts::invariants::harm;
 use crate::verdicts::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
+use crate::verdicts::wording::format_harm;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
@@ -244,11 +245,6 @@ impl Experiment for Measured {
 /// Formats a percentage with no decimal places.
 pub fn format_percent(p: Percent) -> String {
     format!("{:.0}%", p.0)
-}
-
-/// Formats an amount of harm.
-pub fn format_harm(fleet_minutes: f64) -> String {
-    format!("{fleet_minutes:.2} fleet-minutes")
 }
 
 /// Formats a time in hours.

@@ -6,8 +6,9 @@ use crate::model::policy::{Next, Observation};
 use crate::model::system::journal::Entry;
 use crate::model::system::{Minute, Outcome, System, in_hours, minutes};
 use crate::verdicts::trial::{
-    AVOIDABLE_FREEZE, DATA_FREEZE, DEADLINE, GOOD_CHANGES_STOPPED, HARM, MANUAL_REPAIRS, Measured, format_harm,
+    AVOIDABLE_FREEZE, DATA_FREEZE, DEADLINE, GOOD_CHANGES_STOPPED, HARM, MANUAL_REPAIRS, Measured,
 };
+use crate::verdicts::wording::format_harm;
 use design_kit::example::{Draft, FailedRun, duration};
 use figures::number;
 use sim::Time;

@@ -2,7 +2,8 @@
 
 use crate::model::policy::Observation;
 use crate::model::system::{Fault, Outcome, System, minutes};
-use crate::verdicts::trial::{Evidence, format_harm, format_percent, format_time};
+use crate::verdicts::trial::{Evidence, format_percent, format_time};
+use crate::verdicts::wording::format_harm;
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::format::mean_count;
 use judge::Percent;

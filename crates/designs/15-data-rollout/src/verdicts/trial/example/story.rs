@@ -1,16 +1,13 @@
 //! Tells the story of a rollout, from its first stage until the failure.
 
 use super::{Failure, Rollout};
-use crate::model::policy::{Group, Next, Observation};
+use crate::model::policy::{Next, Observation};
 use crate::model::system::{Fault, Outcome, System};
-use design_kit::example::{Call, Event, Story, duration};
-use design_kit::format::{grouped, percentage};
-use figures::number;
+use crate::verdicts::wording::{FLEET, ROLLOUT, decision, machines};
+use design_kit::example::{Event, Story, duration};
 use judge::Percent;
 use sim::Time;
 
-pub(crate) const ROLLOUT: &str = "rollout";
-pub(crate) const FLEET: &str = "fleet";
 const ON_CALL: &str = "on-call";
 
 pub(super) fn tell(rollout: &Rollout, outcome: &Outcome, system: &System, failure: Failure) -> Story {
@@ -84,15 +81,6 @@ fn spike(rollout: &Rollout, after: Time, call: Time, is_late: bool) -> Option<(T
     Some((last.start, event))
 }
 
-fn machines(system: &System, stage: usize) -> String {
-    let count = number(system.reach(stage) as f64, 0, "machines");
-    if stage < system.stages.len() {
-        count
-    } else {
-        format!("all {count}")
-    }
-}
-
 fn symptom(fault: &Fault, system: &System) -> String {
     let fails = Percent::of(fault.fails);
     match fault.region {
@@ -107,47 +95,6 @@ fn symptom(fault: &Fault, system: &System) -> String {
         }
         None => "the rows crash every machine that gets them, and again on each restart".into(),
     }
-}
-
-/// Quotes a call, which follows `holds` calls that aren't shown. `is_good` says whether the change has no fault.
-pub(crate) fn decision(seen: &Observation, next: Next, holds: usize, system: &System, is_good: bool) -> Event {
-    let group = |Group { machines, down, errors }: Group| {
-        format!(
-            "{{ machines: {machines}, down: {down}, errors: {} }}",
-            percentage(errors)
-        )
-    };
-    let regions = |field: fn(Group) -> String| format!("[{}]", seen.regions.map(field).join(", "));
-    let call = Call::new("next")
-        .input("stage", seen.stage)
-        .input("share", seen.share)
-        .time("in_stage", seen.in_stage)
-        .time("since_start", seen.since_start)
-        .input("reads", seen.reads)
-        .input("changed", group(seen.changed))
-        .input("unchanged", group(seen.unchanged))
-        .input("regions[..].machines", regions(|region| region.machines.to_string()))
-        .input("regions[..].down", regions(|region| region.down.to_string()))
-        .input("regions[..].errors", regions(|region| percentage(region.errors)))
-        .returns(format_args!("{next:?}"));
-    let mut event = Event::decision(seen.since_start, call).on(ROLLOUT);
-    event = match holds {
-        0 => event,
-        1 => event.then("this follows one Hold"),
-        _ => event.then(&format!("this follows {} Holds", grouped(holds as u64))),
-    };
-    let stage = seen.stage as usize;
-    let effect = match next {
-        Next::Hold => return event,
-        Next::Advance if stage < system.stages.len() => format!("the change goes to {}", machines(system, stage)),
-        Next::Advance => format!("the change goes to {}, and the calls end", machines(system, stage)),
-        Next::Rollback => "a rollback begins".into(),
-        Next::UseLastGood => "the kill switch is activated".into(),
-    };
-    if next != Next::Advance && is_good && seen.changed.down > 0 {
-        event = event.then("every machine that is down is restarting for an unrelated reason");
-    }
-    event.then(&effect).message(ROLLOUT, FLEET)
 }
 
 /// What the rollback and the on-call engineer did.
