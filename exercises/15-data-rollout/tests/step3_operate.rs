@@ -62,13 +62,16 @@ fn contains_a_dormant_fault() {
         .assert_passes();
 }
 
-/// The rows make 5% of requests fail in one region, which varies from run to run.
+/// The rows make 5% of requests fail in one region, which varies from run to run. Later-stage harm
+/// has no limit. It is the mean harm in 72 h if those errors instead begin 15 minutes, 1 h or 3 h
+/// after the second or third stage does.
 #[test]
 fn contains_a_regional_fault() {
     operate::regional_fault()
         .run(answer)
         .harm(at_most(0.5))
         .data_freeze(at_most(hours(1)))
+        .measure_later_stage_harm()
         .assert_passes();
 }
 
@@ -92,8 +95,8 @@ fn contains_faults_that_appear_later() {
 }
 
 /// Made-up rollouts of a good change. Spikes add up to 30 percentage points to the whole fleet's
-/// error rate, for up to 6 h in all, and scattered restarts come and go. The rollout may pause, but
-/// must finish within 24 h once they end.
+/// error rate, for up to 6 h in all, and scattered restarts come and go. The rollout may pause while
+/// either is in progress, but must finish within 24 h, not counting that time.
 #[test]
 fn lets_a_good_change_through_a_larger_spike() {
     operate::made_up_spikes().run(answer).assert_passes();

@@ -1,5 +1,6 @@
 //! Takes a policy through made-up rollouts, whose faults and noise vary more than the scenarios' do.
 
+pub(crate) mod harm;
 mod metrics;
 pub(crate) mod rules;
 mod story;
@@ -71,7 +72,7 @@ const FAULTS: [Fault<Case>; 11] = [
 ];
 
 /// The good changes.
-const NOISY_DAYS: [Fault<Case>; 2] = [
+const NOISY_DAYS: [Fault<Case>; 3] = [
     Fault {
         cases: 18,
         draw: |draw| Case {
@@ -81,6 +82,14 @@ const NOISY_DAYS: [Fault<Case>; 2] = [
         },
     },
     Fault { cases: 6, draw: |draw| Case { restarts: Some(restarts(draw, END)), ..QUIET_DAY } },
+    // The noisy day's spikes, but large ones, until long after the deadline. Random series are seldom this long.
+    Fault {
+        cases: 1,
+        draw: |draw| Case {
+            spikes: Some(Noise { from: 0, count: 12, lasts: minutes(10), gap: hours(3), size: draw.size(1..=30) }),
+            ..QUIET_DAY
+        },
+    },
 ];
 
 /// A good change, with no noise.
@@ -97,13 +106,18 @@ pub(crate) fn good_changes(policy: &dyn Fn() -> Answer) -> Option<Counterexample
 }
 
 fn first_failure(faults: &[Fault<Case>], policy: &dyn Fn() -> Answer) -> Option<Counterexample> {
-    // A rehearsal finds the policy's own bake times, which place each case's moments.
-    let mut rehearsal = metrics::Rollout::new(QUIET_DAY, &[]);
-    rules::run(&mut rehearsal, policy());
+    let stage_starts = rehearse(policy());
     search(faults, |case| {
-        let mut rollout = metrics::Rollout::new(case, &rehearsal.stage_starts);
+        let mut rollout = metrics::Rollout::new(case, &stage_starts);
         rules::run(&mut rollout, policy()).map(|failure| story::explain(&rollout, &failure))
     })
+}
+
+/// When each stage begins on a quiet day. The policy's own bake times place each case's moments.
+fn rehearse(policy: Answer) -> Vec<Time> {
+    let mut rehearsal = metrics::Rollout::new(QUIET_DAY, &[]);
+    rules::run(&mut rehearsal, policy);
+    rehearsal.stage_starts
 }
 
 /// One made-up rollout.

@@ -9,7 +9,9 @@ use crate::lab::comparison::Pair;
 use crate::model::policy::{Answer, Next, Observation, Policy};
 use crate::model::rules::AlwaysAdvance;
 use crate::model::system::{Outcome, System, SystemRun, Totals, in_hours};
+use crate::verdicts::invariants::harm;
 use crate::verdicts::probes::{Probes, Stops, cause_of_stop, probe_policy, stops};
+use crate::verdicts::wording::format_harm;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec, pool_runs};
@@ -19,7 +21,7 @@ use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
 use feedback::{History, Watched};
 use judge::replay::Lab;
-use judge::{Bound, Percent};
+use judge::{Bound, Percent, at_most};
 use sim::Time;
 use sim::parts::Merge;
 use std::cell::Cell;
@@ -37,6 +39,8 @@ pub struct Measured {
     pub stops: Stops,
     /// The policy's responses to made-up inputs.
     pub probes: Probes,
+    /// The harm if the scenario's fault appears only in a later stage. It is measured only for a regional fault.
+    later_stage_harm: Option<f64>,
     /// The course of the runs.
     pub(crate) history: History,
 }
@@ -165,14 +169,14 @@ impl Experiment for Measured {
 
     fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let (system, watched) = (system.variant(seed), Rc::new(Cell::new(Watched::default())));
-        let run = SystemRun::new(&system, Box::new(Watcher(answer(), Rc::clone(&watched))), seed).finish();
+        let outcome = SystemRun::new(&system, Box::new(Watcher(answer(), Rc::clone(&watched))), seed).into_outcome();
         let watched = watched.get();
         Measured {
-            totals: totals_of(run.outcome()),
+            totals: totals_of(&outcome),
             stops: watched
                 .trigger
                 .map_or_else(Stops::default, |trigger| cause_of_stop(answer, &trigger)),
-            history: History::of(&system, run.outcome(), watched),
+            history: History::of(&system, &outcome, watched),
             ..Measured::default()
         }
     }
@@ -181,8 +185,10 @@ impl Experiment for Measured {
         example::of(run)
     }
 
-    fn probe(&mut self, _: &System, answer: &dyn Fn() -> Answer) {
+    fn probe(&mut self, system: &System, answer: &dyn Fn() -> Answer) {
         self.probes = probe_policy(answer);
+        let is_regional = system.fault.is_some_and(|fault| fault.region.is_some());
+        self.later_stage_harm = is_regional.then(|| harm::from_later_stages(system, answer));
     }
 
     /// Compares the answer with a policy that always advances.
@@ -241,11 +247,6 @@ pub fn format_percent(p: Percent) -> String {
     format!("{:.0}%", p.0)
 }
 
-/// Formats an amount of harm.
-pub fn format_harm(fleet_minutes: f64) -> String {
-    format!("{fleet_minutes:.2} fleet-minutes")
-}
-
 /// Formats a time in hours.
 pub fn format_time(t: Time) -> String {
     format!("{:.1} h", in_hours(t))
@@ -265,6 +266,27 @@ pub(crate) static HARM: Metric<Measured, f64> = Metric {
     unit: "fleet-minutes",
     format: |value, _| format_harm(value),
     phrase: "of harm",
+};
+
+static LATER_STAGE_HARM: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "later_stage_harm",
+        axis: Axis::Failure,
+        name: "later-stage harm",
+        success_share: false,
+        ask: "for how long does your policy watch the second and third stages?",
+    },
+    measure: |e| e.later_stage_harm.expect("the scenario has a regional fault"),
+    to_number: |value| value,
+    unit: "fleet-minutes",
+    format: |value, _| {
+        if value.is_finite() {
+            format_harm(value)
+        } else {
+            "∞".into()
+        }
+    },
+    phrase: "of harm in 72 h, if the fault appears only in a later stage",
 };
 
 pub(crate) static MANUAL_REPAIRS: Metric<Measured, f64> = Metric {
@@ -382,4 +404,12 @@ design_kit::define_trial! {
 
     /// The percentage of good changes that were stopped.
     fn good_changes_stopped(Bound<Percent>) = GOOD_CHANGES_STOPPED;
+}
+
+impl Trial {
+    /// Adds the harm from a regional fault that appears only in a later stage to the scorecard. It has no limit,
+    /// because the task lets a policy trade it for a faster rollout.
+    pub fn measure_later_stage_harm(self) -> Self {
+        Self(self.0.require(&LATER_STAGE_HARM, at_most(f64::INFINITY)))
+    }
 }

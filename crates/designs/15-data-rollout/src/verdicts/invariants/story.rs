@@ -5,8 +5,7 @@ use super::rules::{Failure, Mistake};
 use super::{Defect, Noise};
 use crate::model::policy::Observation;
 use crate::model::system::{REGIONS, System};
-use crate::verdicts::trial::example::story::{FLEET, ROLLOUT, decision};
-use crate::verdicts::trial::format_harm;
+use crate::verdicts::wording::{FLEET, ROLLOUT, decision, format_harm};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{grouped, list};
 use design_kit::invariants::{Counterexample, Violation};
@@ -138,7 +137,7 @@ fn texts(mistake: Mistake) -> [&'static str; 4] {
             "A good change was stuck",
             "is still holding in",
             GOOD,
-            "what is your policy still waiting for, after a day of normal metrics?",
+            "what is your policy still waiting for, after a total of 24 h with normal metrics?",
         ],
         Mistake::StopsGoodChange => [
             "A good change was stopped",
