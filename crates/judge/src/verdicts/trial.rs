@@ -340,7 +340,13 @@ impl<E: Evidence> Trial<E> {
         if let Ok(pooled @ Pooled { together: evidence, runs }) = &self.result {
             let value = measure(evidence);
             let leave_one_out: Vec<f64> = runs.iter().map(|run| plain(measure(&run.others))).collect();
-            let (value_text, limit_text) = (print(value), print(bound.limit()));
+            let (number, limit) = (plain(value), plain(bound.limit()));
+            let value_text = print(value);
+            let limit_text = if limit.is_infinite() {
+                "none".into()
+            } else {
+                print(bound.limit())
+            };
             let (direction, requirement) = match bound {
                 Bound::AtMost(_) => (Direction::AtMost, format!("limit {limit_text}")),
                 Bound::AtLeast(_) => (Direction::AtLeast, format!("required: at least {limit_text}")),
@@ -352,7 +358,6 @@ impl<E: Evidence> Trial<E> {
                 Some(Unfinished { sentence, replaces_value: true, .. }) => format!("{sentence} {context}"),
                 Some(Unfinished { sentence, .. }) => format!("{value_text} {what} {context}; {sentence}"),
             };
-            let (number, limit) = (plain(value), plain(bound.limit()));
             // Close calls compare failure rates. Twice a limit of 99% would otherwise excuse any success rate.
             let as_failures = |x| stats::margin_scale(x, objective.success_share);
             let is_close_call = stats::within_tolerance(as_failures(number), as_failures(limit), &leave_one_out);

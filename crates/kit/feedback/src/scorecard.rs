@@ -61,7 +61,7 @@ impl Row<'_> {
         } else {
             ""
         };
-        if self.result.is_rule() {
+        if self.result.is_rule() || !self.result.has_limit() {
             return self.result.limit_text.clone();
         }
         format!("{sign} {}{note}", self.result.limit_text)

@@ -21,7 +21,7 @@ use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
 use feedback::{History, Watched};
 use judge::replay::Lab;
-use judge::{Bound, Percent, at_most};
+use judge::{Bound, Percent};
 use sim::Time;
 use sim::parts::Merge;
 use std::cell::Cell;
@@ -279,13 +279,7 @@ static LATER_STAGE_HARM: Metric<Measured, f64> = Metric {
     measure: |e| e.later_stage_harm.expect("the scenario has a regional fault"),
     to_number: |value| value,
     unit: "fleet-minutes",
-    format: |value, _| {
-        if value.is_finite() {
-            format_harm(value)
-        } else {
-            "∞".into()
-        }
-    },
+    format: |value, _| format_harm(value),
     phrase: "of harm in 72 h, if the fault appears only in a later stage",
 };
 
@@ -410,6 +404,6 @@ impl Trial {
     /// Adds the harm from a regional fault that appears only in a later stage to the scorecard. It has no limit,
     /// because the task lets a policy trade it for a faster rollout.
     pub fn measure_later_stage_harm(self) -> Self {
-        Self(self.0.require(&LATER_STAGE_HARM, at_most(f64::INFINITY)))
+        Self(self.0.record_cost(&LATER_STAGE_HARM))
     }
 }

@@ -89,9 +89,15 @@ impl ObjectiveResult {
         }
     }
 
+    /// Whether any value could miss it. A measure without a limit only shows what an answer costs.
+    pub fn has_limit(&self) -> bool {
+        (self.direction, self.limit) != (Direction::AtMost, f64::INFINITY)
+    }
+
     /// The limit with its direction: `at least 99.5%`.
     pub fn requirement(&self) -> String {
         match self.direction {
+            _ if !self.has_limit() => "no limit".into(),
             Direction::AtMost => format!("at most {}", self.limit_text),
             Direction::AtLeast => format!("at least {}", self.limit_text),
         }
@@ -150,9 +156,10 @@ impl fmt::Display for ObjectiveResult {
         } else {
             ""
         };
+        let label = if self.has_limit() { "required: " } else { "" };
         write!(
             f,
-            "{mark} {}: {} (required: {}{note})",
+            "{mark} {}: {} ({label}{}{note})",
             self.name,
             self.measurement(),
             self.requirement()

@@ -75,7 +75,8 @@ impl<E: Evidence> Trial<E> {
             Some(best) => l.measured().beats(best),
             None => evidence.bought(l.objective),
         };
-        for l in self.checked.iter().filter(|l| l.result.met && l.objective != unmet) {
+        let required = self.checked.iter().filter(|l| l.result.has_limit());
+        for l in required.filter(|l| l.result.met && l.objective != unmet) {
             if !kept.contains(&l.objective) && bought(l) {
                 kept.push(l.objective);
             }

@@ -90,6 +90,11 @@ impl<M: Experiment> Trial<M> {
         self
     }
 
+    /// Adds a cost to the scorecard, with no limit. It changes no verdict, and lower is better.
+    pub fn record_cost(self, metric: &'static Metric<M, f64>) -> Self {
+        self.require(metric, Bound::AtMost(f64::INFINITY))
+    }
+
     /// Whether the initial runs satisfy a condition. False if the answer panicked or timed out.
     pub fn satisfies(&self, condition: impl Fn(&Evidence<M>) -> bool) -> bool {
         self.samples.as_ref().is_ok_and(|samples| condition(&samples.merged()))

@@ -106,13 +106,7 @@ static SLOW_DNS_FAILURES: Metric<Measured, f64> = Metric {
     measure: failed_with_slow_dns,
     to_number: |value| value,
     unit: "",
-    format: |value, _| {
-        if value.is_finite() {
-            counted(value as u64, "write")
-        } else {
-            "∞".into()
-        }
-    },
+    format: |value, _| counted(value as u64, "write"),
     phrase: "would fail with slow DNS",
 };
 
@@ -177,6 +171,6 @@ impl Trial {
     /// Adds the writes that would fail with slow DNS to the scorecard. They have no limit, because the task's DNS is
     /// fast.
     pub fn measure_slow_dns(self) -> Self {
-        Self(self.0.require(&SLOW_DNS_FAILURES, at_most(f64::INFINITY)))
+        Self(self.0.record_cost(&SLOW_DNS_FAILURES))
     }
 }

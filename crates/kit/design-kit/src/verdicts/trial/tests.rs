@@ -108,6 +108,16 @@ fn report(answer: fn() -> Delays) -> Report {
 }
 
 #[test]
+fn a_cost_is_shown_without_a_limit_and_fails_nothing() {
+    let report = trial(|| Delays { hedge: 1e6, deadline: 0.0 })
+        .record_cost(&LATENCY)
+        .report();
+    assert!(report.passed && report.objectives[0].conclusive);
+    assert_eq!(report.objectives[0].to_string(), "✓ latency: 1000000 ms (no limit)");
+    assert_eq!(report.objectives[0].limit_text, "none");
+}
+
+#[test]
 fn a_misconception_is_named_if_its_setting_fixes_the_failure() {
     assert_eq!(
         report(|| Delays { hedge: 20.0, deadline: 5.0 })
