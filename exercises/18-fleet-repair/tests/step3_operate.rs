@@ -80,11 +80,12 @@ fn restores_six_dead_racks() {
         .assert_passes();
 }
 
-/// Generated series of incidents. Up to 200 nodes hang, up to six racks die, or a partition or a bad
+/// Series of up to 30 incidents. Up to 200 nodes hang, up to six racks die, or a partition or a bad
 /// update lasts up to 26 h and then ends. No shard may be lost, and no repair of a serving node may
-/// leave fewer than 150. After each incident, every node must recover: within 3 h of a first hang,
-/// and with more time for replacements, or to back off after an earlier fault. Racks can also die
-/// during a false alarm.
+/// leave fewer than 150. Whatever came before, the nodes must recover within 60 minutes of a hang,
+/// and 120 of the end of any other incident. A hang of over 120 nodes gets 45 s for each, and any
+/// other incident that leaves over 20 down gets 9 minutes for each. Racks can also die during a
+/// false alarm.
 #[test]
 fn handles_longer_and_wider_faults() {
     operate::extreme_faults().run(answer).assert_passes();

@@ -5,9 +5,9 @@
 //!
 //! Most faults clear within minutes, but nodes also hang, die or become unreachable, sometimes by
 //! the rack. Health checks can be wrong, so a failing node may still be serving. Repairs can fail,
-//! and leave such a node down, which its next check shows. An incident can last over a day. Once a
-//! bad update is rolled back, an operator fixes any node whose replacement failed or is unsafe.
-//! Nobody else intervenes.
+//! and leave such a node down, which its next check shows. An incident can last over a day, and up
+//! to 30 can follow one another, minutes apart. Once a bad update is rolled back, an operator fixes
+//! any node whose replacement failed or is unsafe. Nobody else intervenes.
 //!
 //! Your policy must:
 //!

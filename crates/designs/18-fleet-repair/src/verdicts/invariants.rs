@@ -10,7 +10,7 @@ use crate::lab::system_with;
 use crate::model::policy::{Action, Answer, State};
 use crate::model::system::Fault::{BadUpdate, Dead, FalseAlarm, Hung, Partitioned};
 use crate::model::system::journal::Entry;
-use crate::model::system::{self, Fleet, INCIDENT_START, Incident, NEEDED, System, hours, minutes};
+use crate::model::system::{self, Fleet, INCIDENT_START, Incident, NEEDED, RACK_SIZE, System, hours, minutes};
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use design_kit::journal;
 use sim::{Stream, Time};
@@ -62,13 +62,24 @@ const EARLIER: [(system::Fault, u64); 5] = [
 ];
 /// Long enough for a reboot and a replacement to fail.
 const EARLIER_LASTS: Time = minutes(50);
-/// The task's own two incidents follow a fault that ends, to show whether the controller still works.
-const AFTERWARDS: [Incident; 2] = [Incident::new(Hung, 120), Incident::new(Dead, 2)];
+/// The two incidents for which the task sets a time limit.
+const MASS_HANG: Incident = Incident::new(Hung, 120);
+const TWO_DEAD_RACKS: Incident = Incident::new(Dead, 2);
 const MINUTE: Time = minutes(1);
 
 /// Up to 26 h, so that a 24 h timer has time to do its harm. Beyond 60 nodes it is shorter, to cost no more calls.
 fn duration(draw: &mut Draw, nodes: u64) -> Time {
     draw.time(minutes(10)..=minutes(26 * 60 * 60 / nodes.max(60)), MINUTE)
+}
+
+/// One of the [`EARLIER`] incidents.
+fn earlier_incident(fault: system::Fault, size: u64) -> Incident {
+    let lasts = if fault.ends_by_itself() {
+        EARLIER_LASTS
+    } else {
+        Time::ZERO
+    };
+    Incident { lasts, ..Incident::new(fault, size) }
 }
 
 struct Case {
@@ -87,21 +98,35 @@ impl Case {
         let onset = draw.time(INCIDENT_START..=latest_onset, MINUTE);
         let mut incidents = Vec::new();
         for (fault, largest) in EARLIER {
-            let lasts = if fault.ends_by_itself() {
-                EARLIER_LASTS
-            } else {
-                Time::ZERO
-            };
             let size = draw.maybe(|draw| draw.count(1..=largest));
-            incidents.extend(size.map(|size| (INCIDENT_START, Incident { lasts, ..Incident::new(fault, size) })));
+            incidents.extend(size.map(|size| (INCIDENT_START, earlier_incident(fault, size))));
         }
         let incident = incident(draw);
         incidents.push((onset, incident));
         if incident.fault.ends_by_itself() {
-            incidents.extend(AFTERWARDS.map(|incident| (INCIDENT_START, incident)));
+            // These show whether the controller still works.
+            incidents.extend([MASS_HANG, TWO_DEAD_RACKS].map(|incident| (INCIDENT_START, incident)));
         }
         let has_data = incident.fault != Dead || incident.size < 3;
         Case { incidents, meanwhile: None, has_data, seed: draw.seed() }
+    }
+
+    /// The 30 incidents in a row that the task allows, in which every rack dies once. They take about 1,600 reboots and
+    /// 300 replacements, which exhausts an allowance that is never refilled.
+    fn long_series() -> Case {
+        let passing_faults = EARLIER.into_iter().filter(|(fault, _)| fault.ends_by_itself()).cycle();
+        let spared_racks = (0..(system::NODES / RACK_SIZE) as u64).step_by(TWO_DEAD_RACKS.size as usize);
+        let incidents = passing_faults
+            .zip(spared_racks)
+            .flat_map(|((fault, size), spares)| {
+                [
+                    earlier_incident(fault, size),
+                    MASS_HANG,
+                    Incident { spares, ..TWO_DEAD_RACKS },
+                ]
+            })
+            .map(|incident| (INCIDENT_START, incident));
+        Case { incidents: incidents.collect(), meanwhile: None, has_data: true, seed: 1 }
     }
 
     /// A bad update in which every replacement is safe, and fails.
@@ -116,25 +141,27 @@ impl Case {
     /// Two racks die during a false alarm, so a node that has already been replaced can hold a shard's last replica.
     fn deaths_during_a_false_alarm() -> Case {
         let alarm = Incident { lasts: hours(6), ..Incident::new(FalseAlarm, 20) };
-        let deaths = Incident { start: hours(2), ..Incident::new(Dead, 2) };
+        let deaths = Incident { start: hours(2), ..TWO_DEAD_RACKS };
         Case { incidents: vec![(INCIDENT_START, alarm)], meanwhile: Some(deaths), has_data: true, seed: 1 }
     }
 }
 
-/// How long the nodes may take to recover once an incident has ended.
+/// How long the nodes may take to recover once an incident has ended with `down` of them down, whatever came before it.
 ///
-/// The scenarios' runs allow 3 h for hung nodes or two dead racks, and 12 h for six. A bad update can leave nearly as
-/// many nodes to replace. After an earlier fault, a policy may also cool down for 3 h, and back off for as long again
-/// as the faults lasted.
-fn time_to_recover(incident: &Incident, earlier: &[Incident]) -> Time {
-    let repairs = match incident.fault {
-        Dead => hours(3).max(hours(2) * incident.size),
-        BadUpdate => hours(12),
-        _ => hours(3),
+/// These are the task's limits. It gives no number for a larger incident, so that gets half as long again for each node,
+/// as in the scenario with six dead racks. A fault that ends by itself can leave nodes that need replacing.
+fn time_to_recover(incident: &Incident, down: u64) -> Time {
+    let in_racks = |incident: &Incident| incident.size * RACK_SIZE as u64;
+    let (nodes, stated_nodes, stated_limit) = match incident.fault {
+        Hung => (incident.size, MASS_HANG.size, minutes(60)),
+        Dead => (in_racks(incident), in_racks(&TWO_DEAD_RACKS), minutes(120)),
+        _ => (down, in_racks(&TWO_DEAD_RACKS), minutes(120)),
     };
-    let backoff: Time = earlier.iter().chain([incident]).map(|each| each.lasts).sum();
-    let is_first_fault = earlier.is_empty() && backoff == Time::ZERO;
-    repairs + backoff + if is_first_fault { Time::ZERO } else { hours(3) }
+    if nodes <= stated_nodes {
+        stated_limit
+    } else {
+        stated_limit * (3 * nodes) / (2 * stated_nodes)
+    }
 }
 
 /// The rule that a policy broke.
@@ -162,6 +189,7 @@ pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexam
     search(&FAULTS, |case| run(&case, answer()))
         .or_else(|| run(&Case::failing_replacements(), answer()))
         .or_else(|| run(&Case::deaths_during_a_false_alarm(), answer()))
+        .or_else(|| run(&Case::long_series(), answer()))
 }
 
 fn run(case: &Case, policy: Answer) -> Option<Counterexample> {
@@ -197,12 +225,12 @@ impl Run {
         }
         for &(healthy_for, incident) in &case.incidents {
             let incident = Incident { start: self.now + healthy_for, ..incident };
-            let deadline = incident.end() + time_to_recover(&incident, &self.incidents);
             // With the same seed, an incident strikes the victims of an earlier one again.
             self.fleet.add_incident(&incident, case.seed);
             self.incidents.push(incident);
             self.fixed_by_operator = 0;
             let mut unrecovered = Vec::from_iter(0..system::NODES);
+            let mut deadline = None;
             while !unrecovered.is_empty() {
                 self.fleet.run_minute(self.now, &mut self.rng);
                 let minute = self.fleet.latest();
@@ -219,6 +247,8 @@ impl Run {
                         return None;
                     }
                     unrecovered.retain(|&number| self.fleet.view_of(number).state != State::Healthy);
+                    let down = unrecovered.len() as u64;
+                    let deadline = *deadline.get_or_insert_with(|| self.now + time_to_recover(&incident, down));
                     if self.now >= deadline && !unrecovered.is_empty() {
                         return Some(Harm::LeftDown(unrecovered));
                     }

@@ -40,6 +40,8 @@ pub(crate) struct Incident {
     pub(crate) fault: Fault,
     /// In racks if the fault strikes racks, and otherwise in nodes.
     pub(crate) size: u64,
+    /// A seed puts the racks or nodes in a random order, and the incident passes over this many at the front.
+    pub(crate) spares: u64,
     pub(crate) start: Time,
     /// Each victim is struck at a random time within this period.
     pub(crate) spread_over: Time,
@@ -50,7 +52,7 @@ pub(crate) struct Incident {
 impl Incident {
     /// An incident that strikes all its victims at [`INCIDENT_START`].
     pub(crate) const fn new(fault: Fault, size: u64) -> Incident {
-        Incident { fault, size, start: INCIDENT_START, spread_over: Time::ZERO, lasts: Time::ZERO }
+        Incident { fault, size, spares: 0, start: INCIDENT_START, spread_over: Time::ZERO, lasts: Time::ZERO }
     }
 
     /// A system's own incident, in which only a partition ends.
@@ -77,13 +79,15 @@ impl Incident {
     /// The fault on each victim.
     pub(super) fn node_faults(&self, seed: u64) -> Vec<NodeFault> {
         let (fault, mut rng) = (self.fault, Stream::new(seed, 104));
+        let mut draw =
+            |total| sample(total, (self.spares + self.size) as usize, &mut rng).split_off(self.spares as usize);
         let victims: Vec<usize> = if fault.affects_racks() {
-            let racks = sample(NODES / RACK_SIZE, self.size as usize, &mut rng).into_iter();
+            let racks = draw(NODES / RACK_SIZE).into_iter();
             racks
                 .flat_map(|rack| rack * RACK_SIZE..(rack + 1) * RACK_SIZE)
                 .collect()
         } else {
-            sample(NODES, self.size as usize, &mut rng)
+            draw(NODES)
         };
         let node_fault = |node| {
             let from = self.start + minutes(rng.below(0, in_minutes(self.spread_over) as u64));

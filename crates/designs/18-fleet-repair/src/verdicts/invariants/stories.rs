@@ -12,6 +12,8 @@ use sim::Time;
 
 const CONTROLLER: &str = "Controller";
 const FLEET: &str = "Fleet";
+/// A longer history is counted, and not listed.
+const MAX_LISTED: usize = 5;
 
 pub(super) fn tell(harm: &Harm, run: &Run, case: &Case, journal: &Journal) -> Option<Counterexample> {
     let (incident, earlier) = run.incidents.split_last()?;
@@ -27,6 +29,12 @@ pub(super) fn tell(harm: &Harm, run: &Run, case: &Case, journal: &Journal) -> Op
         };
         match earlier {
             [] => format!("{when}, {what}"),
+            _ if earlier.len() > MAX_LISTED => {
+                format!(
+                    "{when}, {what}; the fleet had earlier recovered from {} incidents",
+                    earlier.len()
+                )
+            }
             _ => format!(
                 "{when}, {what}; the fleet had earlier recovered from {}",
                 list(earlier.iter().map(name))
@@ -38,7 +46,19 @@ pub(super) fn tell(harm: &Harm, run: &Run, case: &Case, journal: &Journal) -> Op
     if !case.has_data {
         story.push(Event::new(Time::ZERO, "in this case, the fleet holds no data").on(FLEET));
     }
-    for incident in earlier {
+    let listed = if earlier.len() > MAX_LISTED {
+        let unlisted = earlier.len() - 1;
+        let text = format!("the first of {unlisted} incidents in a row begins");
+        story.push(
+            Event::fault(earlier[0].start, text)
+                .on(FLEET)
+                .then("the fleet recovers from each"),
+        );
+        &earlier[unlisted..]
+    } else {
+        earlier
+    };
+    for incident in listed {
         story.push(onset(incident).then("the fleet recovers"));
     }
     story.push(onset(incident));

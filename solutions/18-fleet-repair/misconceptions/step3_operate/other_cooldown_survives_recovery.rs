@@ -1,0 +1,42 @@
+//! Outside the catalogue: leaves a node alone for six hours after any repair, even one that worked (our own guess).
+//! Rejected by: handles_longer_and_wider_faults
+//! Must say: the fleet had earlier recovered from
+
+use designs::fleet_repair::{Action, Answer, Node, Policy, Time, hours, minutes};
+
+#[derive(Default)]
+pub struct Controller {
+    unresolved: u32,
+}
+
+impl Policy for Controller {
+    fn observe(&mut self, _now: Time, fleet: &[Node]) {
+        self.unresolved = 0;
+        for node in fleet {
+            if node.reboots > 0 {
+                self.unresolved += 1;
+            }
+        }
+    }
+
+    fn decide(&mut self, node: &Node) -> Action {
+        if node.in_state < minutes(5) {
+            return Action::Wait;
+        }
+        if node.reboots > 0 {
+            if node.replacements == 0 && node.other_replicas > 0 {
+                return Action::Replace;
+            }
+            return Action::Wait;
+        }
+        if self.unresolved >= 25 || node.since_repair < hours(6) {
+            return Action::Wait;
+        }
+        self.unresolved += 1;
+        Action::Reboot
+    }
+}
+
+pub fn answer() -> Answer {
+    Box::new(Controller::default())
+}
