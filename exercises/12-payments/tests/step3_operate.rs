@@ -69,8 +69,8 @@ fn resumes_after_a_weekend() {
         .assert_passes();
 }
 
-/// Made-up payments, from 2 minutes to 100 days old, with a mix of refusals and timeouts. The
-/// latest attempt may be recent.
+/// 100,000 made-up payments, from 2 minutes to 100 days old, with a mix of refusals and timeouts.
+/// The latest attempt may be recent, and a retry may take a minute to reach the provider.
 #[test]
 fn handles_any_payment_history() {
     operate::made_up_payments().run(answer).assert_passes();

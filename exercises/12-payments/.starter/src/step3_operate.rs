@@ -5,7 +5,7 @@
 //! wrong, then fix it.
 //!
 //! The provider can be slow, lose messages or refuse connections, in any order, and the worker can
-//! be down for days. Your policy must:
+//! be down for days. One worker handles up to 100,000 orders. Your policy must:
 //!
 //! - never charge an order twice, cancel a charged order or mark an uncharged one as paid;
 //! - leave every shopper with an order;
@@ -14,8 +14,8 @@
 //! - resolve every order within five minutes of recovery.
 //!
 //! The provider keeps an idempotency key for 24 hours after it first receives it, and won't
-//! charge twice for a key that it has. A charge can take an hour to appear in its search results,
-//! and then stays there.
+//! charge twice for a key that it has. A retry can take up to a minute to reach it. A charge can
+//! take an hour to appear in its search results, and then stays there.
 
 use designs::payments::{Action, Answer, Payment, Policy, SearchResult, hours, mins};
 

@@ -5,6 +5,7 @@ use crate::model::system::{RESOLVE_WITHIN, TURN_INTERVAL};
 use crate::verdicts::duration::format_duration;
 use crate::verdicts::trial::example::story::{CHECKOUT, PROVIDER, WORKER, decide};
 use design_kit::example::{Draft, Event, Story};
+use design_kit::format::counted;
 use design_kit::invariants::{Counterexample, Violation};
 use design_kit::units::mins;
 use sim::{Time, secs};
@@ -16,76 +17,70 @@ const AGES_IN_MINUTES: [u64; 16] = [
 ];
 /// The longest time that a charge takes to reach the search index.
 const MAX_SEARCH_LAG: Time = hours(1);
-/// A retry that is sent this long before its key expires needs only an ordinary delay to arrive too late.
-const THIN_MARGIN: Time = secs(1);
+/// The longest time that a retry takes to reach the provider, as the task states.
+const MAX_RETRY_DELAY: Time = mins(1);
+/// How many payments the task says that one worker may handle. That exhausts a budget that is never refilled.
+const PAYMENTS: usize = 100_000;
 
-/// The age in minutes, refusals and timeouts of each payment.
-fn cases() -> Vec<(u64, u32, u32)> {
+/// Each payment, and how long ago its card was charged, if it was.
+fn cases(retention: Time) -> Vec<(Payment, Option<Time>)> {
+    // This comes last, so that a policy that ignores expiry is shown a key that has plainly expired.
+    let nearly_expired = retention - MAX_RETRY_DELAY + secs(1);
     let mut cases = Vec::new();
-    for minutes in AGES_IN_MINUTES {
-        let counts = [0, 1, 2, 3, 2 * minutes as u32];
-        for refusals in counts {
-            cases.extend(counts.map(|timeouts| (minutes, refusals, timeouts)));
-        }
-    }
-    cases.retain(|(_, refusals, timeouts)| refusals + timeouts > 0);
-    cases
-}
-
-/// Describes the first made-up payment that the policy mishandles, if there is one. One instance handles them all, as
-/// it would in a worker that has been running for a long time.
-pub(crate) fn first_violation(answer: &dyn Fn() -> Answer, retention: Time) -> Option<Counterexample> {
-    let mut policy = answer();
-    for (minutes, refusals, timeouts) in cases() {
-        // The card may have been charged by the first attempt, by the latest one, or not at all.
-        let charge_ages = match (refusals, timeouts) {
-            (_, 0) => vec![None],
-            (0, 1) => vec![None, Some(mins(minutes))],
-            _ => vec![None, Some(mins(minutes)), Some(mins(1))],
-        };
-        for (reordered, charge_age) in charge_ages.into_iter().flat_map(|age| [(false, age), (true, age)]) {
-            let payment =
-                Payment { age: mins(minutes), refusals, timeouts, reordered, search: SearchResult::NotSearched };
-            let mut calls = Vec::new();
-            if let Some(mistake) = mistake(&mut policy, payment, charge_age, retention, &mut calls) {
-                let (history, lag) = (history(payment, charge_age), lag(&calls, charge_age));
-                let violation = Violation {
-                    observed: format!(
-                        "a made-up payment had age: {}, refusals: {refusals}, timeouts: {timeouts} and reordered: \
-                         {reordered}. {history}{lag}. Your policy {mistake}",
-                        format_duration(payment.age)
-                    ),
-                    wanted: "every order must be resolved in time, with the right status and no avoidable charge or \
-                             lost sale",
-                    ask: "what could have happened to this payment at the provider, and is your action right in each \
-                          case?",
-                };
-                let story = tell(payment, charge_age, retention, &calls, mistake);
-                return Some(Counterexample::new(
-                    violation,
-                    Draft::story("A pending order was mishandled", story),
-                ));
+    for age in AGES_IN_MINUTES.map(mins).into_iter().chain([nearly_expired]) {
+        let counts = [0, 1, 2, 3, (age.as_ns() / TURN_INTERVAL.mean().as_ns()) as u32];
+        for (refusals, timeouts) in counts
+            .into_iter()
+            .flat_map(|refusals| counts.map(|timeouts| (refusals, timeouts)))
+        {
+            // The card may have been charged by the first attempt, by the latest one, or not at all.
+            let charge_ages: &[Option<Time>] = match (refusals, timeouts) {
+                (0, 0) => &[],
+                (_, 0) => &[None],
+                (0, 1) => &[None, Some(age)],
+                _ => &[None, Some(age), Some(mins(1))],
+            };
+            let payment = |reordered| Payment { age, refusals, timeouts, reordered, search: SearchResult::NotSearched };
+            for &charge_age in charge_ages {
+                cases.extend([(payment(false), charge_age), (payment(true), charge_age)]);
             }
         }
     }
-    None
+    cases
 }
 
-/// Warns if the policy relies on a key that is about to expire. This isn't a failure, because the task sets no bound on
-/// delays, and so no margin covers them all.
-pub(crate) fn warning(answer: &dyn Fn() -> Answer, retention: Time) -> Option<String> {
-    let age = retention - THIN_MARGIN;
-    let payment = Payment { age, refusals: 0, timeouts: 1, reordered: false, search: SearchResult::NotSearched };
-    // A search would find this charge, so a policy that looks first has no reason to retry.
-    (answer().decide(&payment) == Action::Retry).then(|| {
-        format!(
-            "given a payment that was {} old and whose only attempt had timed out, this policy retried without \
-             searching. The key could expire {} later, while the retry is still in flight, and the card would then \
-             be charged twice. Leave a margin for delays and clock error",
-            format_duration(age),
-            format_duration(THIN_MARGIN)
-        )
-    })
+/// Describes the first made-up payment that the policy mishandles, if there is one. One instance handles them all, over
+/// and over, as it would in a worker that has been running for a long time.
+pub(crate) fn first_violation(answer: &dyn Fn() -> Answer, retention: Time) -> Option<Counterexample> {
+    let (mut policy, cases, mut calls) = (answer(), cases(retention), Vec::new());
+    for (handled, &(payment, charge_age)) in cases.iter().cycle().take(PAYMENTS).enumerate() {
+        calls.clear();
+        let Some(mistake) = mistake(&mut policy, payment, charge_age, retention, &mut calls) else {
+            continue;
+        };
+        let Payment { age, refusals, timeouts, reordered, .. } = payment;
+        let (history, lag) = (history(payment, charge_age), lag(&calls, charge_age));
+        let mut observed = format!(
+            "a made-up payment had age: {}, refusals: {refusals}, timeouts: {timeouts} and reordered: {reordered}. \
+             {history}{lag}. Your policy {mistake}",
+            format_duration(age)
+        );
+        if handled >= cases.len() {
+            let earlier = counted(handled as u64, "payment");
+            observed += &format!(". It had already handled {earlier} correctly, including this kind");
+        }
+        let violation = Violation {
+            observed,
+            wanted: "every order must be resolved in time, with the right status and no avoidable charge or lost sale",
+            ask: "what could have happened to this payment at the provider, and is your action right in each case?",
+        };
+        let story = tell(payment, charge_age, retention, &calls, mistake);
+        return Some(Counterexample::new(
+            violation,
+            Draft::story("A pending order was mishandled", story),
+        ));
+    }
+    None
 }
 
 /// Follows one payment against a healthy provider, and adds the policy's decisions to `calls`. `charge_age` says how
@@ -128,10 +123,19 @@ fn mistake(
                 break "charged the shopper for both orders";
             }
             Action::Retry if charge_is_older_than(retention) => break "charged the card again with an expired key",
+            Action::Retry if charge_age.is_some_and(|age| expires_in_flight(age + waited, retention)) => {
+                break "charged the card again with a key that expired while the retry was in flight";
+            }
             Action::RetryWithNewKey if charged => break "charged the card again with a new key",
             _ => return None,
         }
     })
+}
+
+/// Whether the slowest retry arrives too late for a key that is still valid when it is sent. A margin of exactly that
+/// delay is enough, because the provider received the key a moment after the first attempt was sent.
+fn expires_in_flight(key_age: Time, retention: Time) -> bool {
+    key_age < retention && key_age + MAX_RETRY_DELAY > retention
 }
 
 fn history(initial: Payment, charge_age: Option<Time>) -> &'static str {
@@ -161,7 +165,14 @@ fn tell(
 ) -> Story {
     let mut story = Story::new([CHECKOUT, PROVIDER, WORKER]);
     story.push(Event::new(Time::ZERO, "checkout sends the order's first attempt").on(CHECKOUT));
+    let is_too_slow = |payment: &Payment| {
+        charge_age.is_some_and(|age| expires_in_flight(age + (payment.age - initial.age), retention))
+    };
+    let slow_retry = calls
+        .last()
+        .filter(|(payment, action)| *action == Action::Retry && is_too_slow(payment));
     let end = match calls.last() {
+        Some((payment, _)) if slow_retry.is_some() => payment.age + MAX_RETRY_DELAY,
         Some((payment, action)) if !matches!(action, Action::Wait | Action::Search) => payment.age,
         _ => initial.age + RESOLVE_WITHIN,
     };
@@ -179,6 +190,13 @@ fn tell(
     }
     for (payment, action) in calls {
         story.push(Event::decision(payment.age, decide(payment, *action)).on(WORKER));
+    }
+    if slow_retry.is_some() {
+        let text = format!(
+            "the retry reaches the provider, after {}",
+            format_duration(MAX_RETRY_DELAY)
+        );
+        story.push(Event::fault(end, text).on(PROVIDER).message(WORKER, PROVIDER));
     }
     story.push(Event::failure(end, format!("the worker has {mistake}")).on(WORKER));
     story

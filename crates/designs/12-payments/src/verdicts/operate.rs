@@ -53,12 +53,9 @@ pub fn worker_down_for_a_weekend() -> Scenario {
 
 /// Payments that are older, or have a more varied history, than those in the runs.
 pub fn made_up_payments() -> Invariants<Answer> {
-    Invariants {
-        warning: Some(|answer| invariants::warning(answer, setup_with("").retention)),
-        ..Invariants::new(FOLDER, "on made-up payments", |answer| {
-            invariants::first_violation(answer, setup_with("").retention)
-        })
-    }
+    Invariants::new(FOLDER, "on made-up payments", |answer| {
+        invariants::first_violation(answer, setup_with("").retention)
+    })
 }
 
 /// Measures the claim: the percentage of shoppers who are charged twice when all responses are lost and half reorder.

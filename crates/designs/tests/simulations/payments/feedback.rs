@@ -13,6 +13,16 @@ fn only_the_units_that_are_needed_appear() {
 }
 
 #[test]
+fn a_margin_must_cover_the_longest_delay() {
+    // `CheckFirst` searches from an hour before the retention that it assumes.
+    let first_violation = made_up_payments().first_violation;
+    let with_margin = |margin| first_violation(&|| Box::new(CheckFirst { retention: hours(25) - margin }));
+    assert!(with_margin(secs(60)).is_none());
+    let violation = with_margin(secs(59)).unwrap().violation.observed;
+    assert!(violation.contains("while the retry was in flight"), "{violation}");
+}
+
+#[test]
 fn a_policy_must_not_overestimate_the_retention() {
     // The provider in the brief keeps a key for 24 hours.
     let first_violation = made_up_payments().first_violation;

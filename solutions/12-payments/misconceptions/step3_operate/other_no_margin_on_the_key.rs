@@ -1,5 +1,6 @@
-//! Another way: trusts the key for exactly 24 hours, although a retry takes time to arrive.
-//! Must say: while the retry is still in flight
+//! Outside the catalogue: trusts the key for exactly 24 hours, although a retry takes time to arrive.
+//! Rejected by: handles_any_payment_history
+//! Must say: a key that expired while the retry was in flight
 
 use designs::payments::{Action, Answer, Payment, Policy, SearchResult, hours};
 
