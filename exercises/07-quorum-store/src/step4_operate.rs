@@ -2,7 +2,8 @@
 //!
 //! Customers and bots update 60 baskets through three coordinators, with N = 3, R = 2 and W = 1. An
 //! update reads a basket, merges the versions it receives, adds or removes one item, and writes the
-//! result. Each basket is visited about every 2 s, and a visitor's updates are 40 ms apart. The
+//! result. Each basket is visited about every 2 s, and a visitor's updates are 40 ms apart. A basket
+//! holds at most 128 items, and a coordinator makes up to 30,000 merges and as many repairs. The
 //! starter uses last write wins. Run it to see what goes wrong, then fix it.
 //!
 //! Despite partitions, zone outages and clock skew, your policy must:

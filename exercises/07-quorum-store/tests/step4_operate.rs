@@ -48,9 +48,10 @@ fn tolerates_clock_skew() {
         .assert_passes();
 }
 
-/// Made-up versions, up to 100 days apart and in either order: no added item is lost, no removal is
-/// undone without a conflict, and an old write is eventually repaired. Within a day of an outage,
-/// the policy stops repairing writes that are still in flight.
+/// Made-up versions with up to 128 items, up to 100 days apart and in either order: no added item is
+/// lost in 30,000 merges, no removal is undone without a conflict, and each of 30,000 old writes is
+/// eventually repaired. Within a day of an outage, the policy stops repairing writes that are still
+/// in flight.
 #[test]
 fn handles_versions_of_any_age_and_order() {
     operate::made_up_versions().run(answer).assert_passes();

@@ -5,8 +5,10 @@ mod outages;
 use crate::model::policy::{Answer, Keep, Version};
 use crate::verdicts::trial::merging::Probes;
 use design_kit::example::{Call, Draft, Event, Story, duration};
+use design_kit::format::counted;
 use design_kit::invariants::{Counterexample, Violation};
 use sim::{Time, ms, secs};
+use std::ops::Range;
 
 const HOUR: Time = secs(3_600);
 const DAY: Time = secs(86_400);
@@ -17,8 +19,23 @@ const EPOCH: Time = secs(200 * 86_400);
 
 /// The differences between the timestamps of two versions.
 const GAPS: [Time; 8] = [Time::ZERO, ms(10), secs(1), secs(10), secs(120), HOUR, DAY, MONTHS];
-/// The number of items that each version has added since their common ancestor. With none, it is that ancestor.
-const ADDED: [(u32, u32); 6] = [(1, 1), (1, 3), (3, 1), (0, 1), (1, 0), (40, 30)];
+/// The most items that the task allows in a basket, which is as many as a [`Version`] can hold.
+const MAX_ITEMS: u32 = u128::BITS;
+/// The number of items in two versions' common ancestor, and the number that each has added since. With none, it is
+/// that ancestor.
+const SIZES: [(u32, u32, u32); 9] = [
+    (1, 1, 1),
+    (1, 1, 3),
+    (1, 3, 1),
+    (1, 0, 1),
+    (1, 1, 0),
+    (1, 40, 30),
+    (1, MAX_ITEMS - 2, 1),
+    (MAX_ITEMS - 2, 1, 1),
+    (MAX_ITEMS - 1, 0, 1),
+];
+/// How many merges the task says that a coordinator may make. That exhausts a budget that is never refilled.
+const MERGES: usize = 30_000;
 
 const COORDINATOR: &str = "coordinator";
 const REPLICAS: &str = "replicas";
@@ -40,10 +57,15 @@ fn order_dependence(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
     Some(violation.into())
 }
 
-/// A version with one item from the common ancestor, and `added` more with IDs from `first_id`.
-fn version(first_id: u32, added: u32, clock: Time) -> Version {
-    let items = 1 | (((1 << added) - 1) << first_id);
+/// A version with `shared` items from the common ancestor, and more with the `added` IDs.
+fn version(shared: u32, added: Range<u32>, clock: Time) -> Version {
+    let items = first_ids(shared) | (first_ids(added.end) - first_ids(added.start));
     Version::of(items, items, clock)
+}
+
+/// The bit mask of the lowest `count` IDs, of which there is at least one.
+fn first_ids(count: u32) -> u128 {
+    u128::MAX >> (MAX_ITEMS - count)
 }
 
 /// One call to `merge`.
@@ -148,17 +170,26 @@ fn span(time: Time) -> String {
 
 fn lost_item(mut policy: Answer) -> Option<Counterexample> {
     let mut now = EPOCH;
-    let mut pairs = GAPS.into_iter().flat_map(|gap| ADDED.map(|added| (gap, added)));
-    let merge = pairs.find_map(|(gap, (left, right))| {
+    let pairs = GAPS.into_iter().flat_map(|gap| SIZES.map(|sizes| (gap, sizes)));
+    // Each pair is merged in both orders.
+    let mut repeated = pairs.cycle().take(MERGES / 2).enumerate();
+    let (earlier_pairs, merge) = repeated.find_map(|(index, (gap, (shared, left, right)))| {
         now += secs(1);
-        let (one, two) = (version(1, left, now - gap), version(1 + left, right, now));
-        Merge::find(&mut policy, one, two, &|items| items != one.items | two.items)
+        let middle = shared + left;
+        let one = version(shared, shared..middle, now - gap);
+        let two = version(shared, middle..middle + right, now);
+        Merge::find(&mut policy, one, two, &|items| items != one.items | two.items).map(|merge| (index, merge))
     })?;
+    let mut observed = format!(
+        "given {}, this policy dropped an item that nobody removed",
+        merge.describe()
+    );
+    if earlier_pairs >= GAPS.len() * SIZES.len() {
+        let earlier = counted(earlier_pairs as u64, "pair");
+        observed += &format!(". It had already merged {earlier} correctly in both orders, including this kind");
+    }
     let violation = Violation {
-        observed: format!(
-            "given {}, this policy dropped an item that nobody removed",
-            merge.describe()
-        ),
+        observed,
         wanted: "an added item must survive every merge, whatever the timestamps",
         ask: "before a version is discarded, what shows that the other one has seen all its updates?",
     };
@@ -173,13 +204,13 @@ fn lost_item(mut policy: Answer) -> Option<Counterexample> {
 /// Finds a removal that a replica undoes after a long outage, although nothing conflicts with it.
 fn undone_removal(mut policy: Answer) -> Option<Counterexample> {
     let gaps = [secs(120), HOUR, DAY, MONTHS];
-    // First one item of three is removed, and then a large basket is emptied.
-    let mut removals = [(2, 0b011), (40, 0)]
+    // The items before and after. Removing is an update too, so it needs the last ID.
+    let mut removals = [(3, 0b011), (41, 0), (MAX_ITEMS - 1, first_ids(MAX_ITEMS - 2))]
         .into_iter()
         .flat_map(|basket| gaps.map(|gap| (basket, gap)));
-    let merge = removals.find_map(|((added, left), gap)| {
-        let before = version(1, added, EPOCH);
-        let after = Version::of(version(1, added + 1, EPOCH).items, left, EPOCH + gap);
+    let merge = removals.find_map(|((size, left), gap)| {
+        let before = version(1, 1..size, EPOCH);
+        let after = Version::of(first_ids(size + 1), left, EPOCH + gap);
         Merge::find(&mut policy, before, after, &|items| items != after.items)
     })?;
     let violation = Violation {

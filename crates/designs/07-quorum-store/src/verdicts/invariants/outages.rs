@@ -1,31 +1,38 @@
 //! Checks that a policy repairs what an outage left out of date, and then stops repairing.
 
-use super::{COORDINATOR, EPOCH, MONTHS, REPLICAS, span, version};
+use super::{COORDINATOR, EPOCH, HOUR, MONTHS, REPLICAS, span, version};
 use crate::model::policy::{Answer, Observation};
 use design_kit::example::{Call, Draft, Event, Story};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Fault, Violation, search};
 use sim::{Stream, Time, ms, secs};
 
-const FAULTS: [Fault<Outage>; 1] = [Fault {
-    cases: 8,
-    draw: |draw| Outage {
-        // Together, these outages can need over 4,000 repairs, which exhausts a budget that is never refilled.
-        earlier: draw.count(0..=70),
-        // The task has 60 baskets.
-        baskets: draw.count(1..=60),
-        // The runs cover shorter outages, and no write this old can still be in flight.
-        lasting: draw.time(secs(20)..=MONTHS, secs(1)),
-        seed: draw.seed(),
+const FAULTS: [Fault<Outage>; 2] = [
+    Fault {
+        cases: 8,
+        draw: |draw| Outage {
+            earlier: draw.count(0..=70),
+            baskets: draw.count(1..=BASKETS),
+            // The runs cover shorter outages, and no write this old can still be in flight.
+            lasting: draw.time(secs(20)..=MONTHS, secs(1)),
+            seed: draw.seed(),
+        },
     },
-}];
+    // These outages need the 30,000 repairs that the task allows, which exhausts a budget that is never refilled.
+    Fault {
+        cases: 1,
+        draw: |draw| Outage { earlier: 30_000 / BASKETS - 1, baskets: BASKETS, lasting: HOUR, seed: draw.seed() },
+    },
+];
 
+/// The number of baskets in the task.
+const BASKETS: u64 = 60;
 /// The number of successive chances to repair one basket. A policy may sample or rate-limit its repairs, so it only has
 /// to take one of them. There are enough that a policy that samples 1% at random is unlikely to miss any basket.
 const CHANCES: u64 = 1_000;
-/// Once a policy has had this many chances in all, no more baskets are out of date. This bounds the cost of checking a
-/// policy that repairs slowly.
-const CHANCES_PER_CASE: u64 = 5_000;
+/// Once a policy has skipped this many chances in all, no more baskets are out of date. This bounds the cost of checking
+/// a policy that repairs slowly.
+const SKIPS_PER_CASE: u64 = 5_000;
 /// A write that is on its way to the last replica, and needs no repair.
 const IN_FLIGHT: Observation = Observation { lacking: 1, copies: 3, age: ms(5) };
 /// After an outage, traffic comes in bursts of this many writes, each of which is read while it is in flight.
@@ -49,7 +56,7 @@ pub(super) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexam
 }
 
 fn run(outage: Outage, policy: Answer) -> Option<Counterexample> {
-    let mut coordinator = Coordinator { policy, now: EPOCH, chances: 0, traffic: Stream::new(outage.seed, 0) };
+    let mut coordinator = Coordinator { policy, now: EPOCH, skipped: 0, traffic: Stream::new(outage.seed, 0) };
     let mut repaired = 0;
     'outages: for _ in 0..=outage.earlier {
         let written = coordinator.now;
@@ -60,7 +67,7 @@ fn run(outage: Outage, policy: Answer) -> Option<Counterexample> {
                 return Some(abandoned_repair(first, repaired));
             }
             repaired += 1;
-            if coordinator.chances >= CHANCES_PER_CASE {
+            if coordinator.skipped >= SKIPS_PER_CASE {
                 break 'outages;
             }
         }
@@ -81,8 +88,8 @@ fn run(outage: Outage, policy: Answer) -> Option<Counterexample> {
 struct Coordinator {
     policy: Answer,
     now: Time,
-    /// How many times it has read an out-of-date basket.
-    chances: u64,
+    /// How many times it has read an out-of-date basket without repairing it.
+    skipped: u64,
     traffic: Stream,
 }
 
@@ -93,18 +100,18 @@ impl Coordinator {
         self.now += pause;
         let written = self.now - IN_FLIGHT.age;
         self.policy
-            .merge(&version(1, 0, written - ms(40)), &version(1, 1, written));
+            .merge(&version(1, 1..1, written - ms(40)), &version(1, 1..2, written));
         self.policy.repair(&IN_FLIGHT)
     }
 
     /// Reads an out-of-date basket once a second, between reads of new writes, until the policy repairs it.
     fn repairs_eventually(&mut self, first: Observation) -> bool {
         for chance in 0..CHANCES {
-            self.chances += 1;
             let age = first.age + secs(chance);
             if self.policy.repair(&Observation { age, ..first }) {
                 return true;
             }
+            self.skipped += 1;
             // In a fixed pattern, a policy that samples every tenth call might never sample this basket.
             if self.traffic.chance(0.5) {
                 self.repairs_a_new_write(secs(1));
