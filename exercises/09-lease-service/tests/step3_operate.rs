@@ -94,9 +94,9 @@ fn rejects_every_former_holder() {
     operate::made_up_handovers().run(answer).assert_passes();
 }
 
-/// Made-up rounds: the holder is partitioned for up to a day, and may also pause. It may send at most
-/// 10 orders without the lease. It must resume within 30 s of getting the lease again, and skip at
-/// most 4 rounds in a 6 s election five minutes later.
+/// Made-up rounds: the holder works for up to a day, is partitioned for up to a day, and may also
+/// pause. It may send at most 10 orders without the lease. It must resume within 30 s of getting the
+/// lease again, and skip at most 4 rounds in a 6 s election five minutes later.
 #[test]
 fn stops_and_resumes_in_long_partitions() {
     operate::made_up_partitions().run(answer).assert_passes();

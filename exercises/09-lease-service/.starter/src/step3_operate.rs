@@ -11,8 +11,9 @@
 //! - send almost no orders without the lease;
 //! - keep working through a 6 s election in the lock service, and resume soon after other faults.
 //!
-//! The holder can crash, pause or be partitioned for hours, and any of its messages can be
-//! delayed. Its clock can be wrong by minutes, and can run 25% slow (3 s for every 4 s).
+//! After up to a day of work, the holder can crash, or pause or be partitioned for up to a day. Any
+//! of its messages can be delayed. Its clock can be wrong by minutes, and can run 25% slow (3 s for
+//! every 4 s).
 
 use designs::lease_service::{Answer, Kind, Observation, Policy, Request, ms, secs};
 

@@ -20,6 +20,8 @@ const MAX_SKIPS: u64 = 4;
 
 /// Long enough for the second worker to get the lease.
 const SHORTEST: Time = secs(20);
+/// The longest that most cases hold the lease before the partition.
+const BRIEFLY: Time = secs(60);
 const DAY: Time = secs(86_400);
 
 #[derive(Clone, Copy)]
@@ -36,11 +38,11 @@ struct Partition {
 /// cover slow clocks.
 const FAULTS: [Fault<[Option<Partition>; 2]>; 2] = [
     Fault { cases: 16, draw: |draw| [draw.maybe(partition), Some(partition(draw))] },
-    // Every round is a call, so only one case can last a day.
+    // Every round is a call, so only one case can hold the lease for a day, and then be partitioned for another.
     Fault {
         cases: 2,
         draw: |draw| {
-            let healthy_for = draw.time(secs(30)..=secs(3_600), secs(2));
+            let healthy_for = draw.time(secs(30)..=DAY, secs(2));
             let runs_for = draw.time(SHORTEST..=DAY, secs(1));
             [None, Some(Partition { healthy_for, runs_for, pause: None })]
         },
@@ -56,7 +58,7 @@ fn partition(draw: &mut Draw) -> Partition {
                 draw.time(secs(1)..=DAY, secs(1)),
             )
         }),
-        healthy_for: draw.time(secs(2)..=secs(60), secs(2)),
+        healthy_for: draw.time(secs(2)..=BRIEFLY, secs(2)),
         runs_for: draw.time(SHORTEST..=secs(600), secs(1)),
     }
 }
@@ -77,14 +79,12 @@ impl Partition {
     }
 
     fn describe(self) -> String {
-        let pause = self
-            .pause
-            .map(|(_, lasts)| format!(" that included a pause of {}", duration(lasts)));
-        format!(
-            "a partition of {}{}",
-            duration(self.duration()),
-            pause.unwrap_or_default()
-        )
+        let detail = match self.pause {
+            Some((_, lasts)) => format!(" that included a pause of {}", duration(lasts)),
+            None if self.healthy_for > BRIEFLY => format!(" that followed {} of work", duration(self.healthy_for)),
+            None => String::new(),
+        };
+        format!("a partition of {}{detail}", duration(self.duration()))
     }
 
     /// The story's first rows. The partition begins at time zero.
