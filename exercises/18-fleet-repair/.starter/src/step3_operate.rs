@@ -5,9 +5,9 @@
 //!
 //! Most faults clear within minutes, but nodes also hang, die or become unreachable, sometimes by
 //! the rack. Health checks can be wrong, so a failing node may still be serving. Repairs can fail,
-//! and leave such a node down, which its next check shows. An incident can last over a day, and up
-//! to 30 can follow one another, minutes apart. Once a bad update is rolled back, an operator fixes
-//! any node whose replacement failed or is unsafe. Nobody else intervenes.
+//! and leave such a node down, which its next check shows. Expect up to 30 successive incidents,
+//! some lasting over a day. Once a bad update is rolled back, an operator fixes any node whose
+//! replacement failed or is unsafe. Nobody else intervenes.
 //!
 //! Your policy must:
 //!
@@ -27,7 +27,7 @@ pub struct Controller {
 }
 
 impl Policy for Controller {
-    /// Called at the start of every minute. To look at each node, write
+    /// Called every minute. To look at each node, write
     /// `for node in fleet { if node.state == State::Healthy { … } }`. A node has:
     ///
     /// - `number`: 0 to 199, ten to a rack.
