@@ -85,8 +85,7 @@ fn restores_six_dead_racks() {
 /// and no repair of a serving node may leave fewer than 150. Whatever came before, the nodes must
 /// recover within 60 minutes of a hang, and 120 of the end of any other incident. A hang of over
 /// 120 nodes gets 45 s for each, and any other incident that leaves over 20 down gets 9 minutes for
-/// each. Racks can also die during a false alarm. A node whose replacement failed may then stay
-/// down, but the others may not.
+/// each. Racks can also die during a false alarm.
 #[test]
 fn handles_longer_and_wider_faults() {
     operate::extreme_faults().run(answer).assert_passes();

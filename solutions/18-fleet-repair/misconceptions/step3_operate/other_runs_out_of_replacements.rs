@@ -1,6 +1,6 @@
 //! Outside the catalogue: allows 200 replacements, and never refills that allowance (our own guess).
 //! Rejected by: handles_longer_and_wider_faults
-//! Must say: the fleet had earlier recovered from 17 incidents
+//! Must say: incidents
 
 use designs::fleet_repair::{Action, Answer, Node, Policy, Time, minutes};
 

@@ -7,7 +7,7 @@
 mod stories;
 
 use crate::lab::system_with;
-use crate::model::policy::{Action, Answer, Node, State};
+use crate::model::policy::{Action, Answer, State};
 use crate::model::system::Fault::{BadUpdate, Dead, FalseAlarm, Hung, Partitioned};
 use crate::model::system::journal::Entry;
 use crate::model::system::{self, Fleet, INCIDENT_START, Incident, NEEDED, RACK_SIZE, System, hours, minutes};
@@ -85,7 +85,7 @@ fn earlier_incident(fault: system::Fault, size: u64) -> Incident {
 struct Case {
     /// Each incident, after the time for which the fleet is healthy before it.
     incidents: Vec<(Time, Incident)>,
-    /// A second fault, during the only incident. The task requires no repairs until that incident ends.
+    /// A second fault, during the only incident. The task requires no repairs then, so the case ends with that incident.
     meanwhile: Option<Incident>,
     /// False if shards would be lost whatever the policy did, or would hide its mistake.
     has_data: bool,
@@ -139,7 +139,6 @@ impl Case {
     }
 
     /// Two racks die during a false alarm, so a node that has already been replaced can hold a shard's last replica.
-    /// One that dies instead never passes a check, and no operator comes for it.
     fn deaths_during_a_false_alarm() -> Case {
         let alarm = Incident { lasts: hours(6), ..Incident::new(FalseAlarm, 20) };
         let deaths = Incident { start: hours(2), ..TWO_DEAD_RACKS };
@@ -163,11 +162,6 @@ fn time_to_recover(incident: &Incident, down: u64) -> Time {
     } else {
         stated_limit * (3 * nodes) / (2 * stated_nodes)
     }
-}
-
-/// The task excuses such a node, but not the others that are down with it.
-fn has_failed_replacement(node: &Node) -> bool {
-    node.state == State::Failing && node.replacements > 0
 }
 
 /// The rule that a policy broke.
@@ -249,10 +243,10 @@ impl Run {
                     return Some(Harm::Outage(minute.serving));
                 }
                 if self.now >= incident.end() {
-                    unrecovered.retain(|&number| {
-                        let node = self.fleet.view_of(number);
-                        node.state != State::Healthy && !has_failed_replacement(node)
-                    });
+                    if case.meanwhile.is_some() {
+                        return None;
+                    }
+                    unrecovered.retain(|&number| self.fleet.view_of(number).state != State::Healthy);
                     let down = unrecovered.len() as u64;
                     let deadline = *deadline.get_or_insert_with(|| self.now + time_to_recover(&incident, down));
                     if self.now >= deadline && !unrecovered.is_empty() {

@@ -1,6 +1,6 @@
 //! Tells how a policy failed a generated case.
 
-use super::{Case, Harm, Run, has_failed_replacement};
+use super::{Case, Harm, Run};
 use crate::model::policy::Action;
 use crate::model::system::journal::Entry;
 use crate::model::system::{Fault, Incident, NEEDED};
@@ -17,7 +17,6 @@ const MAX_LISTED: usize = 5;
 
 pub(super) fn tell(harm: &Harm, run: &Run, case: &Case, journal: &Journal) -> Option<Counterexample> {
     let (incident, earlier) = run.incidents.split_last()?;
-    let meanwhile = case.meanwhile.filter(|second_fault| second_fault.start <= run.now);
     // The sentence names the incidents, because the story of a shard has no rows for them.
     let observed = |what: String| {
         let when = match incident.end() {
@@ -27,10 +26,6 @@ pub(super) fn tell(harm: &Harm, run: &Run, case: &Case, journal: &Journal) -> Op
             }
             end if run.now < end => format!("{} into {}", duration(run.now - incident.start), name(incident)),
             end => format!("{} after the end of {}", duration(run.now - end), name(incident)),
-        };
-        let when = match meanwhile {
-            Some(deaths) => format!("{when}, during which {} died", victims(&deaths)),
-            None => when,
         };
         match earlier {
             [] => format!("{when}, {what}"),
@@ -67,9 +62,6 @@ pub(super) fn tell(harm: &Harm, run: &Run, case: &Case, journal: &Journal) -> Op
         story.push(onset(incident).then("the fleet recovers"));
     }
     story.push(onset(incident));
-    if let Some(deaths) = &meanwhile {
-        story.push(onset(deaths));
-    }
     let (violation, draft) = match harm {
         Harm::ErasedLastReplica => (
             Violation {
@@ -192,18 +184,7 @@ fn add_recovery(story: &mut Story, run: &Run, incident: &Incident, nodes: &[usiz
         }
         story.push(event.on(FLEET));
     } else if incident.fault.ends_by_itself() {
-        let text = match incident.fault {
-            Fault::Partitioned => "the partition ends",
-            _ => "the false alarms end",
-        };
-        let mut event = Event::new(incident.end(), text);
-        if let Some(node) = run.fleet.stranded().into_iter().find(has_failed_replacement) {
-            let number = node.number;
-            event = event.then(&format!(
-                "node {number} died after its replacement, so it may stay down, and no operator comes"
-            ));
-        }
-        story.push(event.on(FLEET));
+        story.push(Event::new(incident.end(), "the fault ends").on(FLEET));
     }
     let wait = decisions(journal).find(|(at, decision)| {
         *at == run.now && decision.action == Action::Wait && nodes.contains(&decision.node.number)

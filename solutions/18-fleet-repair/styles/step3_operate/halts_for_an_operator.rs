@@ -1,6 +1,6 @@
-//! Outside the catalogue: stops all repairs while any node has a failed replacement (our own guess).
-//! Rejected by: handles_longer_and_wider_faults
-//! Must say: during which 2 racks died, your policy had yet to restore
+//! Another way: stop all repairs while any node waits for an operator after a failed replacement.
+//!
+//! The model leaves out the quorum check that a serving node needs before either repair.
 
 use designs::fleet_repair::{Action, Answer, Node, Policy, State, Time, minutes};
 
