@@ -1,6 +1,6 @@
 //! Outside the catalogue: elects the longest running log after ten minutes without a leader.
 //! Rejected by: stays_safe_through_repeated_long_outages
-//! Must say: 10 min after the leader failed
+//! Must say: 10 min after the leader's failure was detected
 
 use designs::replicated_log::{Answer, Elect, Policy, Replica};
 

@@ -14,6 +14,7 @@ use crate::verdicts::variation::NUMBERINGS;
 use cluster::Cluster;
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
 use sim::{Time, secs};
+use std::ops::RangeInclusive;
 
 /// The faults in one outage, timed from when the log was last healthy.
 type Outage = Vec<ScheduledFault>;
@@ -33,25 +34,34 @@ const MOSTLY_POWER: &[FaultKind] = &[Crashes, LosesPower, LosesPower, LosesPower
 const CRASH: &[FaultKind] = &[Crashes];
 const POWER: &[FaultKind] = &[LosesPower];
 
+/// The time from one broker's fault to the next.
+type Gap = RangeInclusive<Time>;
+
 /// Gaps of up to one flush interval vary how far behind each replica is, and let any of them have the longest log.
-const STAGGERED: Time = FLUSH_EVERY;
+const STAGGERED: Gap = Time::ZERO..=FLUSH_EVERY;
 /// So soon after another fault that a broker often hasn't flushed in between.
 const SOON: Time = secs(10);
-const AT_ONCE: Time = Time::ZERO;
-/// Twice as long as a policy may stall. Longer outages are expensive, so they are in [`FIXED_OUTAGES`].
-const LONGEST_DRAWN: Time = secs(60);
+/// Just long enough to detect the fault, and to acknowledge records without that broker.
+const ONCE_DETECTED: Gap = secs(11)..=secs(14);
+const AT_ONCE: Gap = Time::ZERO..=Time::ZERO;
+/// The time to detect a fault, plus twice as long as a policy may stall. Longer outages are expensive, so they are in
+/// [`FIXED_OUTAGES`].
+const LONGEST_DRAWN: Time = secs(70);
 
 const FAULTS: [Fault<Case>; 6] = [
-    Fault { cases: 12, draw: |draw| case(draw, &[(EITHER, STAGGERED); 2]) },
-    Fault { cases: 36, draw: |draw| case(draw, &[(EITHER, STAGGERED); 3]) },
+    Fault { cases: 12, draw: |draw| case(draw, &[const { (EITHER, STAGGERED) }; 2]) },
+    Fault { cases: 36, draw: |draw| case(draw, &[const { (EITHER, STAGGERED) }; 3]) },
     // The broker that crashed is no longer eligible, but may have more records than the other two have flushed.
-    Fault { cases: 54, draw: |draw| case(draw, &[(CRASH, SOON), (POWER, AT_ONCE), (POWER, AT_ONCE)]) },
-    Fault { cases: 24, draw: |draw| case(draw, &[(POWER, AT_ONCE); 3]) },
+    Fault {
+        cases: 54,
+        draw: |draw| case(draw, &[(CRASH, ONCE_DETECTED), (POWER, AT_ONCE), (POWER, AT_ONCE)]),
+    },
+    Fault { cases: 24, draw: |draw| case(draw, &[const { (POWER, AT_ONCE) }; 3]) },
     // With a power cut as well, no policy could tell whether the destroyed broker is worth waiting for.
     Fault {
         cases: 9,
         draw: |draw| {
-            let mut failures = [(CRASH, STAGGERED); 3];
+            let mut failures = [const { (CRASH, STAGGERED) }; 3];
             failures[draw.one_of(&[0, 1, 2])].0 = &[Destroyed];
             case(draw, &failures)
         },
@@ -84,14 +94,14 @@ const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
     ],
     // A replica comes back with the longest log, and loses power before it has flushed, so that length is gone for good.
     &[
-        fault(2, Crashes, 52, 55),
-        fault(0, LosesPower, 54, 65),
+        fault(2, Crashes, 52, 53),
+        fault(0, LosesPower, 54, 56),
         fault(1, LosesPower, 54, 65),
         fault(2, LosesPower, 59, 65),
     ],
     // The same, but it is elected first, so the longest log is shorter in the second election than in the first.
     &[
-        fault(2, Crashes, 52, 55),
+        fault(2, Crashes, 52, 53),
         fault(0, LosesPower, 54, 56),
         fault(1, LosesPower, 54, 56),
         fault(2, LosesPower, 57, 65),
@@ -105,8 +115,8 @@ const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
     // Only the ineligible replica is down, and it has the longest log. Halfway through, it loses power too.
     &[
         fault(2, Crashes, 55, 24 * HOUR),
-        fault(0, LosesPower, 59, 90),
-        fault(1, LosesPower, 59, 90),
+        fault(0, LosesPower, 69, 90),
+        fault(1, LosesPower, 69, 90),
         fault(2, LosesPower, 12 * HOUR, 24 * HOUR),
     ],
     // Both eligible replicas are down, then only the complete one, and then that one loses power.
@@ -128,20 +138,20 @@ const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
 ];
 
 /// Draws an [`outage`], which in half of the cases follows one or two others.
-fn case(draw: &mut Draw, failures: &[(&[FaultKind], Time)]) -> Case {
+fn case(draw: &mut Draw, failures: &[(&[FaultKind], Gap)]) -> Case {
     let earlier = draw.maybe(|draw| {
         let repeats = draw.count(1..=2) as usize;
-        vec![outage(draw, &[(MOSTLY_POWER, SOON); 3], SOON); repeats]
+        vec![outage(draw, &[const { (MOSTLY_POWER, Time::ZERO..=SOON) }; 3], SOON); repeats]
     });
     let mut outages = earlier.unwrap_or_default();
     outages.push(outage(draw, failures, LONGEST_DRAWN));
     Case { outages, first_leader: draw.one_of(&[0, 1, 2]), lone_writes_for: TICK }
 }
 
-/// Fails brokers in any order. Each of `failures` gives the ways in which the next one may fail, and the longest gap
+/// Fails brokers in any order. Each of `failures` gives the ways in which the next one may fail, and the gap
 /// after that. They come back in any order, within `longest`, and one of them may then fail again, and be
 /// the last to come back.
-fn outage(draw: &mut Draw, failures: &[(&[FaultKind], Time)], longest: Time) -> Outage {
+fn outage(draw: &mut Draw, failures: &[(&[FaultKind], Gap)], longest: Time) -> Outage {
     let seconds = |draw: &mut Draw, range| draw.time(range, secs(1));
     let relapse = draw.maybe(|draw| {
         let position = draw.one_of(&[0, 1, 2][..failures.len()]);
@@ -150,10 +160,10 @@ fn outage(draw: &mut Draw, failures: &[(&[FaultKind], Time)], longest: Time) -> 
     // Every broker has flushed by then, so no power cut leaves a log empty.
     let mut now = seconds(draw, FLUSH_EVERY..=FLUSH_EVERY * 2);
     let mut faults = Vec::new();
-    for (broker, &(kinds, gap)) in draw.one_of(&NUMBERINGS).into_iter().zip(failures) {
+    for (broker, (kinds, gap)) in draw.one_of(&NUMBERINGS).into_iter().zip(failures) {
         faults.push(ScheduledFault { broker, kind: draw.one_of(kinds), from: now, until: now });
         if faults.len() < failures.len() {
-            now += seconds(draw, Time::ZERO..=gap);
+            now += seconds(draw, gap.clone());
         }
     }
     for fault in &mut faults {

@@ -70,7 +70,7 @@ fn each_kind_of_mistake_is_named_and_has_a_story() {
     // Runs out of calls in the first outage that lasts a day.
     says(
         || Box::new(Waits(864_001)),
-        "24\u{202f}h after the leader failed",
+        "24\u{202f}h after the leader's failure was detected",
         "discard 500",
     );
     says(|| Box::new(Absent), "elected no leader", "still no leader");

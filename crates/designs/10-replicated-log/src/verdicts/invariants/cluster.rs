@@ -2,13 +2,13 @@
 //!
 //! It follows the [simulator](crate::model::system), but:
 //!
-//! - A fault is detected at once, not after 10 s, and replication takes no time. So every record in a log was
-//!   acknowledged, logs never diverge, and a log is just its length.
-//! - If the whole ISR fails at once, the broker whose fault is listed last stays in it, rather than the leader.
+//! - Replication takes no time. A record still waits for a failed ISR member, until the fault is detected.
+//! - Logs never diverge, as the task assumes, so a log is just its length. When a new leader takes a write, every
+//!   replica drops the unacknowledged records that the leader lacks, even one that is down.
 //! - There is no producer. Records arrive evenly, and a rejected one is never retried.
 //! - Brokers only crash, lose power or are destroyed. None hangs, and no acknowledgement is lost.
 //!
-//! The `coarse_model` test compares the two models on one series of crashes.
+//! The `coarse_model` test compares the two models on crashes and power cuts.
 
 use super::mistake::Mistake;
 use crate::model::policy::{Answer, Elect, Replica};
@@ -27,22 +27,27 @@ const RECORDS_PER_TICK: u64 = 10;
 
 pub(super) struct Cluster {
     policy: Answer,
+    crash_detection: Time,
+    catch_up_time: Time,
     /// How long writes keep arriving once the leader is alone in the ISR.
     lone_writes_for: Time,
     /// What the controller knows.
     pub(super) replicas: [Replica; 3],
     /// Each log's length, which the controller can't see while its broker is down.
     pub(super) lengths: [u64; 3],
+    /// How many records at the start of a log have been acknowledged, if it is that long.
+    acknowledged: u64,
     flushed: [u64; 3],
     is_destroyed: [bool; 3],
     /// When each broker last failed or came back.
     changed: [Time; 3],
+    /// It may be down, until its fault is detected.
     leader: Option<usize>,
     /// When the log last lost or gained a leader.
     pub(super) leader_changed: Time,
     /// When the ISR last lost a member, or the log gained a leader.
     pub(super) isr_shrank: Time,
-    /// When the log last acknowledged a record, elected a leader, or had a good reason not to.
+    /// When the log last accepted a record, elected a leader, or had a good reason not to.
     last_progress: Time,
     pub(super) now: Time,
     /// The current outage so far.
@@ -53,11 +58,15 @@ impl Cluster {
     pub(super) fn new(policy: Answer, leader: usize, lone_writes_for: Time) -> Cluster {
         let healthy =
             |number| Replica { number, up: true, in_sync: true, eligible: true, lost_power: false, records: 0 };
+        let System { crash_detection, catch_up_time, .. } = System::default();
         Cluster {
             policy,
+            crash_detection,
+            catch_up_time,
             lone_writes_for,
             replicas: [0, 1, 2].map(healthy),
             lengths: [0; 3],
+            acknowledged: 0,
             flushed: [0; 3],
             is_destroyed: [false; 3],
             changed: [Time::ZERO; 3],
@@ -72,7 +81,7 @@ impl Cluster {
 
     /// Runs until every fault has ended, and every broker that still exists has acknowledged a record.
     pub(super) fn run(&mut self, faults: &[ScheduledFault]) -> Result<(), Mistake> {
-        let (start, catch_up_time) = (self.now, System::default().catch_up_time);
+        let start = self.now;
         let end = faults.iter().fold(Time::ZERO, |end, fault| end.max(fault.until));
         self.story = Story::new(BROKERS.into_iter().chain([CONTROLLER])).starting_at(start);
         if let Some(leader) = self.leader {
@@ -93,15 +102,24 @@ impl Cluster {
                     self.flushed[broker] = self.lengths[broker];
                 }
             }
+            self.detect_faults();
             let Some(leader) = self.leader else {
                 self.elect()?;
                 continue;
             };
-            self.catch_up(leader, catch_up_time);
-            if self.write(leader)? && elapsed >= end && self.replicas.iter().all(|r| r.in_sync || !r.up) {
+            if !self.replicas[leader].up {
+                continue;
+            }
+            self.catch_up(leader);
+            if self.write(leader)? && elapsed >= end && self.replicas.iter().all(|r| r.in_sync == r.up) {
                 return Ok(());
             }
         }
+    }
+
+    /// The acknowledged records in a broker's log.
+    pub(super) fn acknowledged_on(&self, broker: usize) -> u64 {
+        self.lengths[broker].min(self.acknowledged)
     }
 
     fn fail(&mut self, broker: usize, kind: FaultKind) {
@@ -109,7 +127,7 @@ impl Cluster {
             return;
         }
         let (records, flushed) = (self.lengths[broker], self.flushed[broker]);
-        let text = match kind {
+        let mut text = match kind {
             FaultKind::Destroyed => {
                 (self.is_destroyed[broker], self.lengths[broker]) = (true, 0);
                 "is destroyed".into()
@@ -125,35 +143,74 @@ impl Cluster {
             }
             _ => format!("crashes; it keeps its {} records", grouped(records)),
         };
+        if kind != FaultKind::Destroyed && records > self.acknowledged {
+            text += &format!(" ({} not yet acknowledged)", grouped(records - self.acknowledged));
+        }
         self.tell(Event::fault, broker, &text);
         (self.replicas[broker].up, self.changed[broker]) = (false, self.now);
-        // The last member stays in the ISR.
-        if self.replicas[broker].in_sync && self.isr_size() > 1 {
-            (self.replicas[broker].in_sync, self.isr_shrank) = (false, self.now);
-        }
-        if self.leader == Some(broker) {
-            (self.leader, self.leader_changed, self.last_progress) = (None, self.now, self.now);
-        }
     }
 
     fn restart(&mut self, broker: usize) {
         if !self.replicas[broker].up && !self.is_destroyed[broker] {
             (self.replicas[broker].up, self.changed[broker]) = (true, self.now);
             self.tell(Event::new, broker, "comes back");
+            self.remove(broker, "registers again");
         }
     }
 
-    fn catch_up(&mut self, leader: usize, catch_up_time: Time) {
+    /// The leader is last, so that it stays in the ISR if several brokers fail at once.
+    fn detect_faults(&mut self) {
+        let leader = self.leader;
+        for broker in (0..3).filter(|&broker| Some(broker) != leader).chain(leader) {
+            let Replica { up, in_sync, .. } = self.replicas[broker];
+            if !up && in_sync && self.now >= self.changed[broker] + self.crash_detection {
+                self.remove(broker, "is detected as down");
+            }
+        }
+    }
+
+    /// Removes a broker from the ISR, unless it is the last member, and from the leadership.
+    fn remove(&mut self, broker: usize, cause: &str) {
+        let leaves = self.replicas[broker].in_sync && self.isr_size() > 1;
+        let led = self.leader == Some(broker);
+        let effect = match (leaves, led) {
+            (true, true) => "leaves the ISR; the log has no leader",
+            (true, false) => "leaves the ISR",
+            (false, true) => "stays in the ISR as its last member; the log has no leader",
+            (false, false) => return,
+        };
+        self.tell(Event::new, broker, &format!("{cause}, and {effect}"));
+        if leaves {
+            (self.replicas[broker].in_sync, self.isr_shrank) = (false, self.now);
+        }
+        if led {
+            (self.leader, self.leader_changed, self.last_progress) = (None, self.now, self.now);
+        }
+    }
+
+    fn catch_up(&mut self, leader: usize) {
         for broker in 0..3 {
             let replica = &mut self.replicas[broker];
             if replica.up
                 && !replica.in_sync
-                && self.now >= self.changed[broker].max(self.leader_changed) + catch_up_time
+                && self.now >= self.changed[broker].max(self.leader_changed) + self.catch_up_time
             {
                 (replica.in_sync, replica.eligible, replica.lost_power) = (true, true, false);
+                self.truncate(broker, leader);
                 self.lengths[broker] = self.lengths[leader];
                 self.tell(Event::new, broker, "catches up, and joins the ISR");
             }
+        }
+    }
+
+    /// Drops the records that the leader lacks. Its election has shown that none of them was acknowledged.
+    fn truncate(&mut self, broker: usize, leader: usize) {
+        let length = self.lengths[leader];
+        if self.lengths[broker] > length {
+            let dropped = grouped(self.lengths[broker] - length);
+            let text = format!("drops {dropped} unacknowledged records that the leader lacks");
+            self.tell(Event::new, broker, &text);
+            (self.lengths[broker], self.flushed[broker]) = (length, self.flushed[broker].min(length));
         }
     }
 
@@ -179,9 +236,10 @@ impl Cluster {
         let elected = decision(self.now).message(CONTROLLER, name);
         self.story.push(elected.then(&format!("{name} becomes the leader")));
         let longest = (0..3).max_by_key(|&broker| self.lengths[broker]).unwrap_or(leader);
-        if self.lengths[longest] > self.lengths[leader] {
+        if self.acknowledged_on(longest) > self.lengths[leader] {
             return Err(Mistake::ElectedShorterLog { leader, longest });
         }
+        self.acknowledged = self.acknowledged_on(leader);
         for replica in &mut self.replicas {
             replica.in_sync &= replicas[leader].in_sync;
         }
@@ -204,7 +262,7 @@ impl Cluster {
             _ => {
                 self.last_progress = self.now;
                 if accepts {
-                    self.acknowledge();
+                    self.append(leader);
                 }
                 return Ok(accepts);
             }
@@ -214,12 +272,19 @@ impl Cluster {
         Err(mistake)
     }
 
-    fn acknowledge(&mut self) {
-        for (replica, length) in self.replicas.iter_mut().zip(&mut self.lengths) {
-            replica.eligible = replica.in_sync;
-            if replica.in_sync {
+    /// Adds this tick's records to the running ISR members, and acknowledges the whole log if that is all of them.
+    fn append(&mut self, leader: usize) {
+        for broker in 0..3 {
+            self.truncate(broker, leader);
+        }
+        for (replica, length) in self.replicas.iter().zip(&mut self.lengths) {
+            if replica.in_sync && replica.up {
                 *length += RECORDS_PER_TICK;
             }
+        }
+        if self.replicas.iter().all(|r| r.up || !r.in_sync) {
+            self.acknowledged = self.lengths[leader];
+            self.replicas.iter_mut().for_each(|r| r.eligible = r.in_sync);
         }
     }
 
@@ -249,7 +314,9 @@ pub fn coarse_outage(faults: &[ScheduledFault], policy: Answer) -> CoarseOutcome
     let mut cluster = Cluster::new(policy, 0, Time::MAX);
     let result = cluster.run(faults);
     let discarded = match result {
-        Err(Mistake::ElectedShorterLog { leader, longest }) => cluster.lengths[longest] - cluster.lengths[leader],
+        Err(Mistake::ElectedShorterLog { leader, longest }) => {
+            cluster.acknowledged_on(longest) - cluster.lengths[leader]
+        }
         _ => 0,
     };
     let decided_at = result.map_or(cluster.now, |()| cluster.leader_changed);

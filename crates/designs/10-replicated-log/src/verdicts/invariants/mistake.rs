@@ -38,12 +38,12 @@ impl Mistake {
                     } else {
                         "will come back and discard"
                     },
-                    grouped(lengths[longest] - lengths[leader])
+                    grouped(cluster.acknowledged_on(longest) - lengths[leader])
                 ),
                 Violation {
                     observed: format!(
-                        "{} after the leader failed, this policy elected a replica with {} records, although a replica \
-                         that was {} had more acknowledged records",
+                        "{} after the leader's failure was detected, this policy elected a replica with {} records, \
+                         although a replica that was {} had more acknowledged records",
                         after(cluster.leader_changed),
                         grouped(lengths[leader]),
                         if replicas[longest].up { "up" } else { "down" }
