@@ -74,7 +74,7 @@ fn survives_staggered_crashes_and_a_power_cut() {
 }
 
 /// Made-up outages, one after another: brokers fail and come back in any order, up to a day later,
-/// and a leader can be alone in the ISR for six hours. The policy must stay safe throughout, and may
+/// and a leader can be alone in the ISR for that long. The policy must stay safe throughout, and may
 /// delay a safe election or safe writes by at most 30 s.
 #[test]
 fn stays_safe_through_repeated_long_outages() {

@@ -126,14 +126,16 @@ const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
         fault(0, LosesPower, 55, 8 * HOUR),
         fault(2, LosesPower, 16 * HOUR, 24 * HOUR),
     ],
-    // After a power cut, a new leader is alone. Every write is a call, so a whole day would take 8.6 million.
+    // After a power cut, one follower is down for a day, and then a new leader is alone for a day. That takes 8.7 million
+    // calls, one for each rejected write.
     &[
         fault(0, LosesPower, 35, 40),
         fault(1, LosesPower, 35, 40),
         fault(2, LosesPower, 35, 40),
-        fault(0, Crashes, 75, 6 * HOUR),
-        fault(1, Crashes, 75, 6 * HOUR),
-        fault(2, Crashes, 75, 80),
+        fault(0, Crashes, 75, 24 * HOUR),
+        fault(0, Crashes, 24 * HOUR + 60, 48 * HOUR),
+        fault(1, Crashes, 24 * HOUR + 60, 48 * HOUR),
+        fault(2, Crashes, 24 * HOUR + 60, 24 * HOUR + 65),
     ],
 ];
 
