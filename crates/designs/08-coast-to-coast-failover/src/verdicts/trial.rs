@@ -2,6 +2,7 @@
 
 mod behaviour;
 pub(crate) mod example;
+mod signature;
 pub(super) mod summary;
 
 use crate::FOLDER;
@@ -25,6 +26,7 @@ use design_kit::{Axis, Comparison, replay};
 use figures::number;
 use judge::replay::Lab;
 use judge::{Bound, pool};
+use signature::Signature;
 use sim::parts::Merge;
 use sim::{Time, ms, secs};
 use std::sync::Arc;
@@ -109,8 +111,9 @@ pub struct Measured {
     pub(crate) freeze_misses_partition: bool,
     /// With generated faults, describes a minimal schedule that still causes a second promotion.
     pub minimal_faults: Option<String>,
-    /// Whether the closest built-in policy behaves much like the answer.
-    pub reproduced: bool,
+    /// The answer's result with the first seed, and that of the closest built-in policy.
+    first_run: Option<Signature>,
+    built_in_run: Option<Signature>,
 }
 
 /// The lab parameters for the closest built-in policy, based on the learner's settings or else on the probes.
@@ -129,15 +132,6 @@ fn closest_built_in(system: &SystemUnderTest, probes: &Probes) -> Parameters {
     }
 }
 
-/// Whether two policies behaved similarly in one run.
-fn is_similar(a: &Outcome, b: &Outcome) -> bool {
-    let near = |a: f64, b: f64, tolerance: f64| (a - b).abs() <= (0.1 * a.max(b)).max(tolerance);
-    a.promotions == b.promotions
-        && near(a.downtime_s, b.downtime_s, 2.0)
-        // With 500 writes/s and a 1 s tick, the timing of a tick alone can cause this difference.
-        && near(a.stranded as f64, b.stranded as f64, 500.0)
-}
-
 /// Shrinks and describes the generated faults of the first run with more than one promotion.
 fn minimal_faults(system: &SystemUnderTest, policy: PolicyOf<'_>) -> Option<String> {
     let promotes_twice = |setup: &Setup, seed| run_once(setup, policy, seed).promotions > 1;
@@ -152,6 +146,7 @@ impl Merge for Measured {
     fn merge(&mut self, other: &Self) {
         self.outcome.merge(&other.outcome);
         self.timing.merge(&other.timing);
+        self.first_run = self.first_run.or(other.first_run);
     }
 }
 
@@ -171,16 +166,22 @@ impl Experiment for Measured {
     fn run(system: &SystemUnderTest, answer: &dyn Fn() -> Candidate, seed: u64) -> Measured {
         let run = FailoverRun::new(&system.setup(seed), || answer().policy, seed).finish();
         run.record_ending();
-        Measured { outcome: run.outcome(), timing: Timing::of(&run), ..Measured::default() }
+        let outcome = run.outcome();
+        Measured {
+            first_run: Some(Signature::of(&outcome)),
+            outcome,
+            timing: Timing::of(&run),
+            ..Measured::default()
+        }
     }
 
     fn probe(&mut self, system: &SystemUnderTest, answer: &dyn Fn() -> Candidate) {
         let policy = || answer().policy;
-        let run = |policy: PolicyOf<'_>, seed| run_once(&system.setup(seed), policy, seed);
         let probes = Probes::of(&policy);
         let rule = closest_built_in(system, &probes).policy();
         self.minimal_faults = minimal_faults(system, &policy);
-        self.reproduced = pool::seeds(1).all(|seed| is_similar(&run(&policy, seed), &run(&|| Box::new(rule), seed)));
+        let run_built_in = |seed| Signature::of(&run_once(&system.setup(seed), &|| Box::new(rule), seed));
+        self.built_in_run = pool::seeds(1).next().map(run_built_in);
         self.needs_live_stream = probes.promotes_after.is_none() && promotes_with_live_stream(policy());
         self.freeze_misses_partition = probes.freezes_after.is_none() && freezes_on_other_inputs(&policy);
         self.probes = probes;
@@ -261,7 +262,8 @@ impl Experiment for Measured {
     }
 
     fn lab_settings(e: &Evidence) -> Lab {
-        let otherwise = match (e.scenario.system.chosen.is_some(), e.reproduced) {
+        let is_reproduced = e.first_run.zip(e.built_in_run).is_some_and(|(a, b)| a.is_similar_to(b));
+        let otherwise = match (e.scenario.system.chosen.is_some(), is_reproduced) {
             (true, true) => "",
             (true, false) => "The lab's parameters cannot match your settings exactly.",
             (false, true) => "The lab runs a built-in policy with your policy's timeouts.",

@@ -28,7 +28,8 @@ sim::merge!(RoundTrips { count, total });
 #[derive(Clone, Debug)]
 pub struct Apps {
     coast: &'static str,
-    rate: f64,
+    /// The mean time between writes, or `None` if this coast sends none.
+    mean_gap: Option<Time>,
     until: Time,
     epoch: u32,
     primary: Site,
@@ -44,9 +45,10 @@ pub struct Apps {
 
 impl Apps {
     pub(super) fn new(setup: &Setup, coast: &'static str, share: f64) -> Apps {
+        let rate = setup.writes_per_s * share;
         Apps {
             coast,
-            rate: setup.writes_per_s * share,
+            mean_gap: (rate > 0.0).then(|| Time::from_ms_f64(1_000.0 / rate)),
             until: setup.end,
             epoch: 0,
             primary: Site::East,
@@ -55,10 +57,6 @@ impl Apps {
             accepted: 0,
             round_trips: Default::default(),
         }
-    }
-
-    fn gap(&self, cx: &mut Cx<'_, Msg>) -> Time {
-        cx.rng().exponential(Time::from_ms_f64(1_000.0 / self.rate))
     }
 }
 
@@ -70,8 +68,8 @@ impl Node for Apps {
     }
 
     fn start(&mut self, cx: &mut Cx<'_, Msg>) {
-        if self.rate > 0.0 {
-            self.next = self.gap(cx);
+        if let Some(mean_gap) = self.mean_gap {
+            self.next = cx.rng().exponential(mean_gap);
             cx.set_timer(BATCH_INTERVAL, SEND);
         }
         if cx.me() == super::EAST_APPS {
@@ -104,9 +102,11 @@ impl Node for Apps {
         }
         let now = cx.now();
         let mut writes = 0;
-        while self.next <= now {
+        while let Some(mean_gap) = self.mean_gap
+            && self.next <= now
+        {
             writes += 1;
-            self.next += self.gap(cx);
+            self.next += cx.rng().exponential(mean_gap);
         }
         if now < self.until {
             cx.set_timer(BATCH_INTERVAL, SEND);
