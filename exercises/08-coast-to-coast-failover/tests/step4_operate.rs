@@ -106,10 +106,10 @@ fn fails_over_once_in_a_very_long_partition() {
 }
 
 /// Made-up faults that last from a second to a day, and may follow others within seconds: the East
-/// or the West goes down, the East is partitioned, or replication slows or stops. A replica's real
-/// lag counts, whatever it last reported. Writes must resume within 5 min of a fault's end, even if
-/// a partition ends while replication is still stopped. Staying down for the whole of a one-way
-/// partition passes with a warning.
+/// or the West goes down or is partitioned, or replication slows or stops. A replica's real lag
+/// counts, whatever it last reported. Writes must resume within 5 min of a fault's end, even if a
+/// partition ends while replication is still stopped, and within a minute if only the West or
+/// replication failed. Staying down for the whole of a one-way partition passes with a warning.
 #[test]
 fn stays_safe_in_a_day_long_outage() {
     operate::made_up_outages().run(answer).assert_passes();

@@ -17,7 +17,7 @@ use world::{NORMAL_LAG, Outage, Phase, SECOND};
 
 const MINUTE: Time = secs(60);
 const HOUR: Time = secs(3_600);
-/// The task sets no limit on how long a fault lasts, so the longest outlasts a timer of one day.
+/// The task's longest fault is a day, and this leaves time for a timer of one day to expire.
 const HORIZON: Time = secs(25 * 3_600);
 
 /// `Both` is at each end, so that the shortest and the longest case both have it.
@@ -30,7 +30,7 @@ const EAST_FAULTS: [Outage; 4] = [
     Outage::Partition(FromEast),
 ];
 
-static FAULTS: [Fault<Vec<Phase>>; 11] = [
+static FAULTS: [Fault<Vec<Phase>>; 12] = [
     // Only the West or the stream is lost.
     Fault { cases: 5, draw: |draw| [history(draw), vec![replica_lost(draw)]].concat() },
     // The replica is just too far behind when the East fails. It reports some of that lag, or all of it, and falls the
@@ -87,14 +87,29 @@ static FAULTS: [Fault<Vec<Phase>>; 11] = [
             [vec![Phase::healthy(MINUTE)], flaps(count, partition, gap)].concat()
         },
     },
-    // Long phases skip most calls, so these two have an hour without skipping, for timers that count calls.
+    // Long phases skip most calls. For timers that count calls, these two skip none while the East is cut off or down,
+    // and none for an hour of the other phase.
     Fault {
         cases: 1,
-        draw: |_| without_skipping([Phase::outage(Outage::Partition(Both), HORIZON), Phase::healthy(HORIZON)]),
+        draw: |_| {
+            let partition = Phase { unskipped: HORIZON, ..Phase::outage(Outage::Partition(Both), HORIZON) };
+            vec![
+                Phase::healthy(MINUTE),
+                partition,
+                Phase { unskipped: HOUR, ..Phase::healthy(HORIZON) },
+            ]
+        },
     },
     Fault {
         cases: 1,
-        draw: |_| without_skipping([Phase::broken_stream(HORIZON), Phase::outage(Outage::East, HORIZON)]),
+        draw: |_| {
+            let broken = Phase { unskipped: HOUR, ..Phase::broken_stream(HORIZON) };
+            vec![
+                Phase::healthy(MINUTE),
+                broken,
+                Phase { outage: Some(Outage::East), unskipped: HORIZON, ..broken },
+            ]
+        },
     },
     // A partition begins and ends during a break in replication, which is also how the East sees an outage of the West.
     // A minute is long enough for the replica to go stale, and then for the East to freeze.
@@ -121,6 +136,18 @@ static FAULTS: [Fault<Vec<Phase>>; 11] = [
                 gap,
                 long,
             ]
+        },
+    },
+    // The West's orchestrator keeps running without a majority, and may act on what it saw once it has one again.
+    Fault {
+        cases: 4,
+        draw: |draw| {
+            [
+                history(draw),
+                vec![Phase::outage(Outage::WestPartition, duration(draw))],
+                sequel(draw),
+            ]
+            .concat()
         },
     },
 ];
@@ -219,13 +246,4 @@ fn behind(lag: Time, broken_for: Option<Time>, outage: Phase) -> Vec<Phase> {
     phases.extend(broken_for.map(|lasting| Phase { lag, ..Phase::broken_stream(lasting) }));
     phases.push(Phase { lag, is_streaming: broken_for.is_none(), ..outage });
     phases
-}
-
-fn without_skipping(phases: [Phase; 2]) -> Vec<Phase> {
-    let [first, second] = phases.map(|phase| Phase { unskipped: HOUR, ..phase });
-    vec![
-        Phase::healthy(MINUTE),
-        first,
-        Phase { is_streaming: first.is_streaming, ..second },
-    ]
 }

@@ -18,8 +18,9 @@ pub(super) const SHORT_PARTITION: Time = secs(5);
 pub(super) const SETTLED: Time = secs(600);
 /// The task's "about a minute". The simulated loss allows 65 s on average.
 const RECOVERY: Time = secs(70);
-/// How long a freeze may outlast its fault. The task gives no number, and a policy may wait for the link to be stable.
-const THAW: Time = secs(300);
+/// How long a freeze may outlast a fault in the East. The task gives no number, and a policy may wait for the link to
+/// be stable.
+pub(super) const THAW: Time = secs(300);
 /// How long a freeze may last in a short partition. The simulated one allows less than 1 s on average.
 const BRIEF_FREEZE: Time = secs(2);
 /// The longest time between calls, which leaves time to see the effect of a decision that comes a day into a fault.
@@ -35,6 +36,7 @@ pub(super) struct Run {
     may_fail_over: bool,
     /// How long both coasts have accepted writes.
     overlap: Time,
+    promoted_at: Option<Time>,
 }
 
 impl Run {
@@ -45,6 +47,7 @@ impl Run {
             last_fault: Time::ZERO,
             may_fail_over: false,
             overlap: Time::ZERO,
+            promoted_at: None,
         }
     }
 
@@ -78,7 +81,7 @@ impl Run {
             self.may_fail_over = match phase.outage {
                 Some(Outage::East) => true,
                 Some(Outage::Partition(_)) => !is_short,
-                Some(Outage::West) | None => phase.follows_partition,
+                Some(Outage::West | Outage::WestPartition) | None => phase.follows_partition,
             };
         }
         let (mut elapsed, mut downtime) = (Time::ZERO, Time::ZERO);
@@ -106,7 +109,12 @@ impl Run {
                 }
             }
             self.advance(step)?;
-            if phase.ends_at_freeze && self.world.frozen_by(Site::East).is_some() {
+            // Real calls are up to 1 s apart, so a freeze on the call after the promotion can be 2 s late.
+            let is_frozen = self.world.frozen_by(Site::East).is_some();
+            if is_split && is_frozen && self.promoted_at == Some(self.world.now - SECOND) {
+                return Err(Harm::LateFreeze);
+            }
+            if phase.ends_at_freeze && is_frozen {
                 self.last_fault = self.world.now;
                 break;
             }
@@ -123,10 +131,11 @@ impl Run {
         match phase.outage {
             Some(Outage::Partition(_)) => is_short.then_some(BRIEF_FREEZE),
             Some(Outage::East) => (has_failed_over || phase.replicates_normally()).then_some(RECOVERY),
-            Some(Outage::West) => (!has_failed_over).then_some(RECOVERY),
+            Some(Outage::West | Outage::WestPartition) => (!has_failed_over).then_some(RECOVERY),
             None if phase.follows_partition => Some(THAW),
             None if !phase.is_streaming => is_lag_normal.then_some(RECOVERY),
-            None => (has_failed_over || is_lag_normal).then_some(THAW),
+            None if has_failed_over => Some(THAW),
+            None => is_lag_normal.then_some(if self.may_fail_over { THAW } else { RECOVERY }),
         }
     }
 
@@ -152,6 +161,7 @@ impl Run {
             Err(Harm::StaleReplica(lag))
         } else {
             world.primary = site;
+            self.promoted_at = Some(world.now);
             Ok(())
         }
     }

@@ -1,5 +1,6 @@
 //! Tells what happened in a made-up case, and which rule the policy broke.
 
+use super::rules::THAW;
 use super::world::{Outage, Phase, World};
 use crate::model::policy::{Observation, Site, UPTIME_AT_START};
 use crate::model::system::Way;
@@ -12,6 +13,8 @@ use sim::Time;
 #[derive(Clone, Copy)]
 pub(super) enum Harm {
     SplitBrain,
+    /// The East froze on the call after the promotion.
+    LateFreeze,
     /// Writes were down for longer than this limit.
     Downtime(Time),
     /// The West was promoted with this lag.
@@ -44,6 +47,7 @@ impl Narrator {
         let event = match next.outage {
             Some(Outage::East) => fault(Site::East, "the East's database and orchestrator go down"),
             Some(Outage::West) => fault(Site::West, "the West's database and orchestrator go down"),
+            Some(Outage::WestPartition) => fault(Site::West, "the West is partitioned"),
             Some(Outage::Partition(Way::Both)) => fault(Site::East, "the East is partitioned"),
             Some(Outage::Partition(Way::FromEast)) => fault(Site::East, "a partition drops the traffic from the East"),
             Some(Outage::Partition(Way::ToEast)) => fault(Site::East, "a partition drops the traffic to the East"),
@@ -100,12 +104,21 @@ impl Narrator {
                     "what had the other two orchestrators done by then, and what kept the East from being frozen?",
                 )
             }
+            Harm::LateFreeze => (
+                "The East froze after the promotion",
+                "both coasts have accepted writes for 1 s, and the East's are stranded".into(),
+                "this policy froze the East one call after it promoted the West. Orchestrators can be called up to \
+                 1 s apart, so both coasts can accept writes for over 1 s"
+                    .into(),
+                "both coasts may accept writes at once for at most 1 s, whenever each orchestrator is called",
+                "how much margin does the freeze need before the promotion?",
+            ),
             Harm::Downtime(limit) => {
                 let down = format!("writes had been down for {}", duration(limit));
                 let damage = "neither coast is accepting writes".into();
                 if let Some(by) = world.frozen_by(primary) {
                     self.quote(world, by, None);
-                    let (wanted, ask) = why_not_frozen(world);
+                    let (wanted, ask) = why_not_frozen(world, limit);
                     let observed = format!("{down}, and this policy still had the {primary} frozen");
                     ("The primary stayed frozen", damage, observed, wanted, ask)
                 } else {
@@ -175,6 +188,7 @@ impl Narrator {
             Some(Outage::East) => "an outage of the East",
             Some(Outage::West) => "an outage of the West",
             Some(Outage::Partition(_)) => "a partition",
+            Some(Outage::WestPartition) => "a partition of the West",
             None if world.phase.follows_partition => {
                 return format!("{elapsed} after a partition ended, with replication still stopped");
             }
@@ -200,6 +214,7 @@ fn recovery(world: &World) -> Event {
         Some(Outage::East) => (Site::East, "the East's database and orchestrator come back"),
         Some(Outage::West) => (Site::West, "the West's database and orchestrator come back"),
         Some(Outage::Partition(_)) => (Site::East, "the partition ends"),
+        Some(Outage::WestPartition) => (Site::West, "the partition ends"),
         None => (Site::West, "replication returns to normal"),
     };
     let event = Event::new(world.now, text).on(lane(site));
@@ -211,7 +226,7 @@ fn recovery(world: &World) -> Event {
 }
 
 /// The rule that a lasting freeze breaks in this phase, and a question about it.
-fn why_not_frozen(world: &World) -> (&'static str, &'static str) {
+fn why_not_frozen(world: &World, limit: Time) -> (&'static str, &'static str) {
     match world.phase.outage {
         Some(Outage::Partition(_)) => (SHORT_PARTITIONS, "what made this partition look longer than it was?"),
         _ if world.primary == Site::West => (
@@ -223,7 +238,11 @@ fn why_not_frozen(world: &World) -> (&'static str, &'static str) {
             "what ends your policy's freeze, and can another fault hold that up?",
         ),
         _ if world.phase.is_healthy() => (
-            "writes must resume within 5 min of a fault's end",
+            if limit == THAW {
+                "writes must resume within 5 min of a fault's end"
+            } else {
+                "writes may stop for at most a minute if the East has had no fault, or only a 5 s partition"
+            },
             "what starts your policy's freeze, and what ends it?",
         ),
         _ => (

@@ -7,10 +7,11 @@
 //! - Late in a long phase, calls are skipped, and can be up to 50 minutes apart.
 //! - An orchestrator that can reach another wins its vote at once. There are no epochs, and no failback.
 //! - There are no applications, logs or disks, so no write is counted as failed, stranded or lost in a crash.
-//! - Replication is a single lag. It needs no acknowledgements, so a partition towards the East doesn't slow it. The
-//!   East never replicates from the West.
+//! - Replication is a single lag, which grows once too many writes are unacknowledged. The East never replicates from
+//!   the West.
+//! - The West can be partitioned, which the simulator has no fault for.
 //!
-//! The `coarse_model` test compares the two models on one partition.
+//! The `coarse_model` test compares the two models on partitions of the East.
 
 use crate::model::policy::{Action, Answer, Observation, Site, UPTIME_AT_START};
 use crate::model::system::Way;
@@ -21,6 +22,9 @@ pub(super) const SECOND: Time = secs(1);
 pub(super) const NORMAL_LAG: Time = HEALTHY.replica_behind;
 /// How many seconds of writes a replica can catch up on in one second.
 const CATCH_UP_RATE: u64 = 100;
+/// How far the stream gets without an acknowledgement. The simulated primary sends 21 messages of 500 batches, and then
+/// starts again from the last acknowledged one. The East's applications send 50 batches a second.
+const UNACKNOWLEDGED_LIMIT: Time = secs(210);
 /// The time between writes, at 500 writes/s.
 const WRITE_INTERVAL: Time = ms(2);
 /// In the order of their discriminants, which index the arrays below.
@@ -35,6 +39,8 @@ pub(super) enum Outage {
     West,
     /// The East is partitioned from the other two sites.
     Partition(Way),
+    /// The West is, in both directions.
+    WestPartition,
 }
 
 /// A period in which no fault begins or ends.
@@ -102,6 +108,7 @@ impl Phase {
             Some(Outage::Partition(way)) if from != to => {
                 (from == Site::East && way != Way::ToEast) || (to == Site::East && way != Way::FromEast)
             }
+            Some(Outage::WestPartition) => (from == Site::West) != (to == Site::West),
             _ => false,
         };
         self.is_up(from) && self.is_up(to) && !is_dropped
@@ -149,6 +156,8 @@ pub(super) struct World {
     pub(super) unreplicated: Time,
     /// The same, when the East last responded to the other sites.
     pub(super) unreplicated_when_last_seen: Time,
+    /// The writes that the East has accepted, and doesn't know that the West has.
+    unacknowledged: Time,
     replica: Status,
     orchestrators: [Orchestrator; 3],
 }
@@ -164,6 +173,7 @@ impl World {
             east_leads: true,
             unreplicated: NORMAL_LAG,
             unreplicated_when_last_seen: NORMAL_LAG,
+            unacknowledged: NORMAL_LAG,
             replica,
             orchestrators: SITES.map(|here| Orchestrator {
                 policy: answer(),
@@ -254,6 +264,7 @@ impl World {
         let is_writing = self.accepts_writes(Site::East);
         if is_writing {
             self.unreplicated += step;
+            self.unacknowledged += step;
         }
         if phase.is_streaming && phase.delivers(Site::East, Site::West) {
             let in_flight = if is_writing {
@@ -262,6 +273,10 @@ impl World {
                 before.min(phase.lag) - step
             };
             self.unreplicated = self.unreplicated.min(in_flight.max(before - step * CATCH_UP_RATE));
+            if phase.delivers(Site::West, Site::East) {
+                self.unacknowledged = self.unreplicated;
+            }
+            self.unreplicated = self.unreplicated.max(self.unacknowledged - UNACKNOWLEDGED_LIMIT);
             self.replica = Status { streamed_at: self.now - HEALTHY.stream_silent, lag: self.unreplicated };
         }
         if phase.connects(Site::Cloud, Site::East) {
