@@ -57,6 +57,16 @@ pub(crate) fn freezes_on_other_inputs(policy: &dyn Fn() -> Box<dyn Policy>) -> b
         .any(|symptom| freezes(symptom, true) || freezes(symptom, false))
 }
 
+/// The highest lag from 1 to 60 s that a policy allows. Each lag that it refuses costs a whole probe, so this bisects.
+fn highest_lag(allows: impl Fn(&Time) -> bool) -> Time {
+    // This also covers a policy whose comparison is the wrong way round.
+    if allows(&secs(60)) {
+        return secs(60);
+    }
+    let lags = Vec::from_iter((1..60).map(secs));
+    lags[lags.partition_point(allows).saturating_sub(1)]
+}
+
 impl Probes {
     /// Runs each probe on a new instance of the policy.
     pub fn of(policy: &dyn Fn() -> Box<dyn Policy>) -> Probes {
@@ -99,7 +109,7 @@ impl Probes {
                 .any(|here| first(Observation { here, ..HEALTHY }, healthy, ever_promotes).is_some()),
             ever_promotes: anywhere.any(|s| cases.iter().any(|case| first(s, *case, ever_promotes).is_some())),
             refuses_any_lag: promotes_after.is_none() && may_be_behind(&Time::ZERO),
-            max_lag: (1..=60).rev().map(secs).find(may_be_behind).unwrap_or(secs(1)),
+            max_lag: highest_lag(may_be_behind),
             fails_back: first(failed_over, after_promotion, |a| a == Action::Promote(Site::East)).is_some(),
         }
     }
