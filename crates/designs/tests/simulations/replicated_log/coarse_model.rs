@@ -80,3 +80,15 @@ fn electing_a_replica_that_lacks_only_unacknowledged_records_loses_nothing() {
     ];
     assert_models_agree(&crashes, Election::Eligible, 0, 0);
 }
+
+/// Broker 2 has failed too by the time that broker 1 leaves the ISR, but has 6 s of the records that were waiting.
+#[test]
+fn records_are_acknowledged_once_the_only_replica_that_lacks_them_leaves_the_isr() {
+    let crashes = [
+        fault(1, Crashes, 39, 72),
+        fault(2, Crashes, 45, 74),
+        fault(0, Crashes, 57, 79),
+    ];
+    assert_models_agree(&crashes, Election::Eligible, 0, 0);
+    assert_models_agree(&crashes, Election::Unclean, 600, 0);
+}

@@ -272,7 +272,7 @@ impl Cluster {
         Err(mistake)
     }
 
-    /// Adds this tick's records to the running ISR members, and acknowledges the whole log if that is all of them.
+    /// Adds this tick's records to the running ISR members, and acknowledges those that every member has.
     fn append(&mut self, leader: usize) {
         for broker in 0..3 {
             self.truncate(broker, leader);
@@ -282,8 +282,10 @@ impl Cluster {
                 *length += RECORDS_PER_TICK;
             }
         }
-        if self.replicas.iter().all(|r| r.up || !r.in_sync) {
-            self.acknowledged = self.lengths[leader];
+        let members = (0..3).filter(|&broker| self.replicas[broker].in_sync);
+        let replicated = members.map(|broker| self.lengths[broker]).min().unwrap_or(0);
+        if replicated > self.acknowledged {
+            self.acknowledged = replicated;
             self.replicas.iter_mut().for_each(|r| r.eligible = r.in_sync);
         }
     }
