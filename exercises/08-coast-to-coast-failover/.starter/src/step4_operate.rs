@@ -4,7 +4,7 @@
 //! policy once a second. The primary starts in the East, whose users send 400 of the 500 writes/s.
 //! Run the starter to see what goes wrong, then fix it.
 //!
-//! Your policy must:
+//! A fault can last up to a day. Your policy must:
 //!
 //! - ride out 5 s partitions, and fail over at most once if the link flaps;
 //! - strand few writes in longer partitions, and let both coasts accept writes at once for at most

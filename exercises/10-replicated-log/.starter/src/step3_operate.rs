@@ -4,8 +4,8 @@
 //! the in-sync replicas (ISR) have it, and brokers flush to disk every 30 s. Run the starter to see
 //! what goes wrong, then fix it.
 //!
-//! Brokers can crash or lose power, together or one after another, and stay down for hours. Your
-//! policy must:
+//! Brokers can crash or lose power, together or one after another, and stay down for up to a day.
+//! Your policy must:
 //!
 //! - lose no acknowledged record when one broker is destroyed and none loses power;
 //! - never discard an acknowledged record that some broker still has, even one that is down

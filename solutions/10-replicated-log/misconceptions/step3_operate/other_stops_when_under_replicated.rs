@@ -1,4 +1,4 @@
-//! Outside the catalogue: stops accepting writes after an hour's worth with only two replicas.
+//! Outside the catalogue: stops accepting writes after 360,000 calls with only two replicas.
 //! Rejected by: stays_safe_through_repeated_long_outages
 //! Must say: rejected every write
 

@@ -241,7 +241,7 @@ fn why_not_frozen(world: &World, limit: Time) -> (&'static str, &'static str) {
             if limit == THAW {
                 "writes must resume within 5 min of a fault's end"
             } else {
-                "writes may stop for at most a minute if the East has had no fault, or only a 5 s partition"
+                "only an outage or a long partition of the East may stop writes for over a minute"
             },
             "what starts your policy's freeze, and what ends it?",
         ),
