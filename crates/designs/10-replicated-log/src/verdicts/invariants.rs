@@ -126,8 +126,8 @@ const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
         fault(0, LosesPower, 55, 8 * HOUR),
         fault(2, LosesPower, 16 * HOUR, 24 * HOUR),
     ],
-    // After a power cut, one follower is down for a day, and then a new leader is alone for a day. That takes 8.7 million
-    // calls, one for each rejected write.
+    // After a power cut, one follower is down for a day, and then a new leader is alone for a day. That takes
+    // 8.7 million calls, one for each rejected write.
     &[
         fault(0, LosesPower, 35, 40),
         fault(1, LosesPower, 35, 40),
