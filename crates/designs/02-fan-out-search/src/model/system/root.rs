@@ -22,7 +22,12 @@ struct Shard {
     policy_calls: u8,
     rejections: u8,
     work: [Time; 2],
+    /// Whether the policy has asked to be called again.
+    awaits_call: bool,
+    /// The timer for that call, unless an earlier shard's timer covers it.
     check: Option<TimerId>,
+    /// The next shard that the same timer covers.
+    next_to_call: Option<u16>,
 }
 
 impl Shard {
@@ -57,7 +62,7 @@ sim::merge!(Recent { requests, hedges });
 /// Timer kinds.
 const ARRIVAL: u16 = 0;
 const DEADLINE: u16 = 1;
-/// `CHECK + shard` calls the policy again for that shard's request.
+/// `CHECK + shard` calls the policy again for that shard's request, and for those that are chained to it.
 const CHECK: u16 = 2;
 
 /// The root of a cell.
@@ -130,7 +135,10 @@ impl Root {
                 self.work.at(first),
                 self.work.at(if correlated { first } else { other }),
             ];
-            query.shards.push(Shard { primary, work, ..Shard::default() });
+            let next_to_call = Some(shard + 1).filter(|next| u32::from(*next) < self.cell.leaves);
+            query
+                .shards
+                .push(Shard { primary, work, next_to_call, ..Shard::default() });
             let key = Key { query: key, shard, replica: primary };
             journal::record(now, || Movement {
                 key,
@@ -141,18 +149,46 @@ impl Root {
         let leaves = self.cell.leaves;
         self.totals[phase].requests += u64::from(leaves);
         self.recent.count(now, |recent| recent.requests += leaves);
-        for shard in 0..leaves as u16 {
-            self.consult(key, shard, cx);
+        self.consult_chain(key, 0, cx);
+    }
+
+    /// Calls the policy for each outstanding request in the chain that starts at the shard `first`.
+    ///
+    /// Most policies ask for the same delay for all of a query's requests, and a timer for each would be a quarter of
+    /// the run's events. Consecutive requests with the same delay therefore form a new chain, with one timer. Separate
+    /// timers would fire back to back, so the calls come in the same order.
+    fn consult_chain(&mut self, key: parts::Key, first: u16, cx: &mut Cx<Msg>) {
+        let mut next = Some(first);
+        let mut chain_end: Option<(u16, Time)> = None;
+        while let Some(shard) = next {
+            let state = &mut self.queries[key].shards[usize::from(shard)];
+            next = state.next_to_call.take();
+            if state.has_responded {
+                continue;
+            }
+            let delay = self.consult(key, shard, cx);
+            let shards = &mut self.queries[key].shards;
+            shards[usize::from(shard)].awaits_call = delay.is_some();
+            match (delay, chain_end) {
+                (Some(delay), Some((last, chain_delay))) if delay == chain_delay => {
+                    shards[usize::from(last)].next_to_call = Some(shard);
+                }
+                (Some(delay), _) => {
+                    shards[usize::from(shard)].check = Some(cx.set_timer(delay, key.tag(CHECK + shard)))
+                }
+                (None, _) => {}
+            }
+            chain_end = delay.map(|delay| (shard, delay));
         }
     }
 
-    /// Calls the policy for one outstanding request.
-    fn consult(&mut self, key: parts::Key, shard: u16, cx: &mut Cx<Msg>) {
+    /// Calls the policy for one outstanding request. Returns the delay after which it wants another call.
+    fn consult(&mut self, key: parts::Key, shard: u16, cx: &mut Cx<Msg>) -> Option<Time> {
         let Recent { requests, hedges } = self.recent.sum(cx.now());
         let query = &mut self.queries[key];
         let state = &mut query.shards[usize::from(shard)];
-        if state.has_responded || state.hedged || state.policy_calls >= MAX_POLICY_CALLS {
-            return;
+        if state.policy_calls >= MAX_POLICY_CALLS {
+            return None;
         }
         state.policy_calls += 1;
         let observation = Observation {
@@ -168,11 +204,12 @@ impl Root {
             Entry::Request { began: query.began, shard, step: Step::Decided { observation, action, machine } }
         });
         match action {
-            Action::Wait => state.policy_calls = MAX_POLICY_CALLS,
-            Action::AskAgain(after) => {
-                state.check = Some(cx.set_timer(after.max(MIN_CALL_INTERVAL), key.tag(CHECK + shard)));
+            Action::Wait => None,
+            Action::AskAgain(after) => Some(after.max(MIN_CALL_INTERVAL)),
+            Action::Hedge => {
+                self.hedge(key, shard, observation, cx);
+                None
             }
-            Action::Hedge => self.hedge(key, shard, observation, cx),
         }
     }
 
@@ -207,9 +244,6 @@ impl Root {
             let step = Step::Responded { is_hedge: key.replica != state.primary };
             Entry::Request { began: query.began, shard: key.shard, step }
         });
-        if let Some(check) = state.check.take() {
-            cx.cancel(check);
-        }
         if state.hedged && self.cell.cancels_queued {
             let other = 1 - key.replica;
             cx.send(machine(key.shard, other), Msg::Cancel(Key { replica: other, ..key }));
@@ -233,7 +267,7 @@ impl Root {
             Entry::Request { began: query.began, shard: key.shard, step }
         });
         // The query loses this shard if no request is in flight and the policy won't be called again.
-        if state.all_rejected() && (state.hedged || state.check.is_none()) {
+        if state.all_rejected() && !state.awaits_call {
             state.has_responded = true;
             query.waiting -= 1;
             // `finish` checks for rejections, and counts the response as partial.
@@ -314,11 +348,7 @@ impl Node for Root {
                     .schedule(&mut self.workload, parts::Key::NONE.tag(ARRIVAL), cx);
             }
             (DEADLINE, query) => self.finish(query, cx),
-            (check, query) => {
-                let shard = check - CHECK;
-                self.queries[query].shards[usize::from(shard)].check = None;
-                self.consult(query, shard, cx);
-            }
+            (check, query) => self.consult_chain(query, check - CHECK, cx),
         }
     }
 
