@@ -5,8 +5,8 @@
 
 use crate::model::system::Cell;
 use crate::verdicts::trial::{
-    COMPLETE_RESPONSES, EXTRA_REQUESTS, Evidence, P99_LATENCY, PAGE_TIMEOUT, budget_used_up, cell, format_budget,
-    format_time, hedge_budget, measured,
+    COMPLETE_RESPONSES, EARLY_HEDGE, EXTRA_REQUESTS, Evidence, P99_LATENCY, PAGE_TIMEOUT, budget_used_up, cell,
+    format_budget, format_time, hedge_budget, measured,
 };
 use design_kit::format::fraction;
 use design_kit::trial::Misconception;
@@ -27,8 +27,8 @@ fn hedged_with_most_outstanding(e: &Evidence) -> f64 {
 /// Whether early hedging used up the answer's budget in steady state.
 fn spent_early(e: &Evidence) -> bool {
     let is_steady_state = ["ordinary", "web search"].contains(&e.scenario.key);
-    // A leaf's p95 is 18 ms. A budget below 2% is too small for any delay near that.
-    is_steady_state && budget_used_up(e) && measured(e).extra() >= 0.02 && median_hedge_delay(e) < ms(16)
+    // A budget below 2% is too small for any delay near a leaf's p95.
+    is_steady_state && budget_used_up(e) && measured(e).extra() >= 0.02 && median_hedge_delay(e) < EARLY_HEDGE
 }
 
 /// Describes how the budget was spent.

@@ -78,6 +78,9 @@ pub(crate) fn measured(e: &Evidence) -> &Totals {
 /// How long a page waits for suggestions. It ignores later responses.
 pub(crate) const PAGE_TIMEOUT: Time = ms(26);
 
+/// A hedge delay below this is clearly short of a leaf's p95, which is 18 ms.
+pub(crate) const EARLY_HEDGE: Time = ms(16);
+
 /// A policy and, in step `choose`, the settings that it was built from.
 pub type Candidate = (Box<dyn Policy>, Option<Chosen<Settings>>);
 

@@ -1,6 +1,7 @@
 //! What a failing policy did, for the opening of its verdict.
 
-use super::{EXTRA_REQUESTS, Evidence, P99_LATENCY, budget_used_up, cell, measured};
+use super::{EARLY_HEDGE, EXTRA_REQUESTS, Evidence, P99_LATENCY, budget_used_up, cell, measured};
+use crate::lab::comparison::MAX_EXTRA_PERCENT;
 use design_kit::trial::{Objective, first_true};
 use sim::ms;
 
@@ -22,10 +23,18 @@ pub(super) fn describe(e: &Evidence, unmet: &Objective) -> Option<&'static str> 
         ),
         (
             is_too_many && has_slowdown(e) && e.scenario.key != "after",
-            "your policy kept hedging during the slowdown",
+            "your policy hedged too often during the slowdown",
         ),
         (is_too_many, "your policy hedged too often"),
-        (budget_used_up(e), "your policy used nearly all of its hedge budget"),
+        // The solution uses nearly all of its budget too, so that alone explains nothing.
+        (
+            budget_used_up(e) && t.hedge_delays.quantile(0.5) < EARLY_HEDGE,
+            "your policy spent its hedge budget on requests that weren't late yet",
+        ),
+        (
+            budget_used_up(e) && 100.0 * t.extra() < MAX_EXTRA_PERCENT / 2.0,
+            "your policy used nearly all of a small hedge budget",
+        ),
         (
             t.hedge_delays.quantile(0.5) > ms(50),
             "your policy usually waited over 50 ms to hedge",
