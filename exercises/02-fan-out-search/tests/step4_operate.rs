@@ -93,6 +93,14 @@ fn keeps_the_limit_after_a_quiet_minute() {
         .assert_passes();
 }
 
+/// Seven storms in a minute, at peak load. Each lasts 5 s, and makes every leaf 3.5× to 5× slower.
+/// This is a single run, so its limits allow for noise: 10% extra requests in each storm, and 15%
+/// of queries slower than 90 ms in the third second after it.
+#[test]
+fn is_back_to_normal_after_every_storm() {
+    operate::repeated_storms().run(answer).assert_passes();
+}
+
 #[test]
 #[ignore = "`cargo learn claim 02/operate` runs this after you commit a prediction"]
 fn measures_the_claim() {

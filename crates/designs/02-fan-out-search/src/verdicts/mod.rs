@@ -5,6 +5,7 @@
 pub mod attack;
 pub mod calculate;
 pub mod choose;
+mod invariants;
 mod misconceptions;
 pub mod operate;
 pub mod predict;

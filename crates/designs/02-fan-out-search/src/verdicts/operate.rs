@@ -3,9 +3,11 @@
 use crate::lab;
 use crate::model::policy::Policy;
 use crate::model::system::Storm;
+use crate::verdicts::invariants::first_violation;
 use crate::verdicts::misconceptions;
 use crate::verdicts::trial::{MEDIAN_LATENCY, Measured, Setup};
 use design_kit::experiment::ScenarioSpec;
+use design_kit::invariants::Invariants;
 use design_kit::trial::ClaimMeasurement;
 use sim::{Time, secs};
 
@@ -100,15 +102,20 @@ pub fn storm_at_low_load() -> Scenario {
     scenario("quiet storm", description, knobs, &[500, 2_000, 22_000])
 }
 
-/// At a tenth of the load, a minute of steady state is followed by 5 s in which every leaf runs 5× slower. A policy that
-/// saves unused budget has time to fill up, and few original requests to set its burst against.
+/// At a tenth of the load, a minute of steady state is followed by 5 s in which every leaf runs 5× slower. A policy
+/// that saves unused budget has time to fill up, and few original requests to set its burst against.
 ///
-/// The storm lasts as long as the brief's. In 3 s, a sound delay that follows a latency percentile is still adapting, and
-/// would narrowly miss the limit.
+/// The storm lasts as long as the brief's. In 3 s, a sound delay that follows a latency percentile is still adapting,
+/// and would narrowly miss the limit.
 pub fn storm_after_a_quiet_minute() -> Scenario {
     let description = "in a short storm after a minute at a tenth of the load";
     let knobs = "storm_factor=5 queries_per_second=20";
     scenario("sudden storm", description, knobs, &[500, 60_000, 65_000])
+}
+
+/// Seven storms in a minute, at peak load. Each storm and each recovery is checked.
+pub fn repeated_storms() -> Invariants<Answer> {
+    Invariants::new(crate::FOLDER, "in a series of storms", first_violation)
 }
 
 /// Measures the claim: the median latency while every leaf runs 2× slower for 3 s.

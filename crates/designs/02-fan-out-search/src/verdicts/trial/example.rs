@@ -1,6 +1,6 @@
 //! Illustrates a failure with a chart of the run, and the decisions about one leaf request.
 
-mod moments;
+pub(crate) mod moments;
 
 use crate::model::policy::{Action, Observation};
 use crate::model::system::journal::{Entry, Response, Step};

@@ -136,7 +136,8 @@ fn outcome(run: &Run<'_>, query: &Response, missing: usize) -> String {
     }
 }
 
-fn call(observation: &Observation, action: Action) -> Call {
+/// Quotes a call to the policy.
+pub(crate) fn call(observation: &Observation, action: Action) -> Call {
     let call = Call::new("decide")
         .time("waited", observation.waited)
         .input("leaves", observation.leaves)
