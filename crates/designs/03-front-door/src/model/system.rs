@@ -53,10 +53,13 @@ impl Fault {
         lasting: Time::MAX,
     };
 
+    fn includes(&self, server: u32) -> bool {
+        (self.first..self.first + self.servers).contains(&server)
+    }
+
     /// Whether the fault affects a server at a given time.
     pub(crate) fn affects(&self, server: u32, now: Time) -> bool {
-        (self.first..self.first + self.servers).contains(&server)
-            && (self.from..self.from + self.lasting).contains(&now)
+        self.includes(server) && (self.from..self.from + self.lasting).contains(&now)
     }
 }
 

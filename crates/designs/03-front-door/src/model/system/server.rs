@@ -13,6 +13,7 @@ struct Job {
 
 /// One server.
 pub struct Server {
+    /// The system, with only this server's faults.
     system: System,
     number: u32,
     pool: Pool<Job>,
@@ -29,13 +30,15 @@ const FAILED: u16 = 1;
 
 impl Server {
     pub(super) fn new(system: &System, number: u32) -> Server {
+        let mut system = system.clone();
+        system.faults.retain(|fault| fault.includes(number));
         Server {
             number,
             pool: Pool::new(Capacity { slots: system.workers, queue: usize::MAX, discipline: Discipline::Fifo }),
             held: 0,
             failing: InFlight::default(),
             busy_time: Time::ZERO,
-            system: system.clone(),
+            system,
         }
     }
 
