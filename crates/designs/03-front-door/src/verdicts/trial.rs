@@ -7,7 +7,7 @@ pub(crate) mod summary;
 use crate::FOLDER;
 use crate::lab::comparison::Pair;
 use crate::model::policy::{Answer, Fleet, Policy, Server, Weights};
-use crate::model::rules::{EqualWeights, FirstInvalidWeight, InvalidWeight, WeightedRandom};
+use crate::model::rules::{EqualWeights, FirstInvalidWeight, InvalidWeight, WeightedRandom, effective_weight};
 use crate::model::system::{System, SystemRun, Totals, ratio};
 use crate::verdicts::probes::{Probes, probe_weights};
 use crate::verdicts::variation::Variation;
@@ -22,7 +22,7 @@ use judge::replay::Lab;
 use judge::trial::Unfit;
 use judge::{Bound, Percent};
 use sim::Time;
-use std::cell::Cell;
+use std::cell::RefCell;
 use std::rc::Rc;
 
 /// A scenario and its pooled measurements.
@@ -41,6 +41,8 @@ pub struct Measured {
     pub weight_calls: u64,
     /// The number of those calls for a server with no recent responses, while other servers had some.
     pub unheard: u64,
+    /// The number of updates that gave a healthy server more traffic than it can handle.
+    pub overloading_updates: u64,
     /// The answer's responses to made-up inputs.
     pub probes: Probes,
     /// The first invalid weight, if there was one.
@@ -96,31 +98,47 @@ pub(crate) fn by_weight(answer: impl Fn() -> Answer) -> impl FnMut() -> Box<dyn 
 }
 
 /// What a run's calls for a weight revealed.
-#[derive(Clone, Copy, Default)]
+#[derive(Default)]
 struct Calls {
-    all: u64,
+    /// The effective weights, in the order of the calls.
+    weights: Vec<f64>,
     unheard: u64,
     /// In the latest update, the smallest share of the successful requests that any server had.
     least_share: f64,
 }
 
+impl Calls {
+    fn overloading_updates(&self, system: &System) -> u64 {
+        let max_share = 1.0 / (system.load * f64::from(system.servers));
+        let overloads = |&(update, weights): &(u64, &[f64])| {
+            let max_weight = max_share * weights.iter().sum::<f64>();
+            let is_healthy = |server| !system.is_faulty(server, system.refresh * update);
+            (0..)
+                .zip(weights)
+                .any(|(server, weight)| *weight > max_weight && is_healthy(server))
+        };
+        (0..)
+            .zip(self.weights.chunks(system.servers as usize))
+            .filter(overloads)
+            .count() as u64
+    }
+}
+
 /// Wraps weights to record [`Calls`].
-struct Counted(Answer, Rc<Cell<Calls>>);
+struct Counted(Answer, Rc<RefCell<Calls>>);
 
 impl Weights for Counted {
     fn weight(&mut self, server: &Server, fleet: &Fleet) -> f64 {
         let is_unheard = server.answers + server.errors == 0.0 && fleet.answers > 0.0;
         let share = server.answers / fleet.answers.max(1.0);
-        self.1.update(|calls| Calls {
-            all: calls.all + 1,
-            unheard: calls.unheard + u64::from(is_unheard),
-            least_share: if server.number == 0 {
-                share
-            } else {
-                calls.least_share.min(share)
-            },
-        });
-        self.0.weight(server, fleet)
+        let weight = self.0.weight(server, fleet);
+        let mut calls = self.1.borrow_mut();
+        calls.weights.push(effective_weight(weight));
+        calls.unheard += u64::from(is_unheard);
+        if server.number == 0 || share < calls.least_share {
+            calls.least_share = share;
+        }
+        weight
     }
 }
 
@@ -131,6 +149,7 @@ impl sim::parts::Merge for Measured {
         self.least_shares += other.least_shares;
         self.weight_calls += other.weight_calls;
         self.unheard += other.unheard;
+        self.overloading_updates += other.overloading_updates;
         self.invalid_weight = self.invalid_weight.or(other.invalid_weight);
     }
 }
@@ -149,17 +168,19 @@ impl Experiment for Measured {
 
     fn run(system: &System, answer: &dyn Fn() -> Answer, seed: u64) -> Measured {
         let first = FirstInvalidWeight::default();
-        let calls = Rc::<Cell<Calls>>::default();
+        let calls = Rc::<RefCell<Calls>>::default();
         let counted = || Counted(answer(), Rc::clone(&calls));
         let mut watched = || -> Box<dyn Policy> { Box::new(WeightedRandom::watched(counted(), first.clone())) };
-        let totals = Variation::of(system, seed).run(&mut watched, seed);
-        let Calls { all, unheard, least_share } = calls.get();
+        let variation = Variation::of(system, seed);
+        let totals = variation.run(&mut watched, seed);
+        let calls = calls.take();
         Measured {
             most_sent: totals.sent.iter().copied().max().unwrap_or(0),
             totals,
-            least_shares: least_share,
-            weight_calls: all,
-            unheard,
+            least_shares: calls.least_share,
+            weight_calls: calls.weights.len() as u64,
+            unheard: calls.unheard,
+            overloading_updates: calls.overloading_updates(&variation.system),
             invalid_weight: first.get(),
             ..Measured::default()
         }

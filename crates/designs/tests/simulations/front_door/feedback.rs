@@ -2,7 +2,7 @@
 
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure};
 use designs::front_door::rules::EqualWeights;
-use designs::front_door::{Fleet, Server, Weights, at_least, at_most, operate, percent};
+use designs::front_door::{Fleet, Server, Weights, at_least, at_most, ms, operate, percent};
 
 #[test]
 fn a_slow_servers_traffic_is_shown_against_its_capacity() {
@@ -38,6 +38,21 @@ fn using_too_few_servers_is_not_blamed_on_the_faulty_ones() {
 }
 
 #[test]
+fn a_brief_overload_is_blamed_rather_than_the_equal_weights_that_follow_it() {
+    fn is_kept(server: &Server, fleet: &Fleet) -> bool {
+        fleet.failing > 4.0 || 3.0 * server.errors <= server.answers
+    }
+    let (report, example) = failure(|| {
+        operate::half_of_them_fail()
+            .run(|| Box::new(Only(is_kept)))
+            .latency_p99(at_most(ms(780)))
+            .assert_passes();
+    });
+    assert_opens_with(&report, "overloaded some healthy servers");
+    assert_shows(&example, &[], "10 servers each have under 1% of the total weight");
+}
+
+#[test]
 fn rejections_are_explained_even_if_most_failures_are_errors() {
     let trial = operate::fault_spreads().run(|| Box::new(Only(|_, fleet| fleet.failing < 14.0)));
     let report = trial.rejection_rate(at_most(percent(1))).report();
@@ -53,5 +68,8 @@ fn ejecting_slow_servers_is_not_described_as_using_them() {
         }))
     });
     let report = trial.error_rate(at_most(percent(3))).report();
-    assert!(!report.passed && !report.observed.contains("still sent"), "{report}");
+    assert!(
+        !report.passed && !report.observed.contains("a faulty server"),
+        "{report}"
+    );
 }

@@ -2,7 +2,7 @@
 
 mod cause;
 pub(crate) mod moments;
-mod seconds;
+pub(crate) mod seconds;
 
 use crate::model::system::{System, ratio};
 use crate::verdicts::trial::{ERROR_RATE, LATENCY_P99, LEAST_USED_SHARE, Measured, REJECTION_RATE};

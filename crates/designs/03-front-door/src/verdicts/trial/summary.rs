@@ -1,7 +1,7 @@
 //! Explains a failure that matches no misconception: where the traffic went, when it went wrong, and what to ask.
 
 use crate::model::system::System;
-use crate::verdicts::trial::{Evidence, LEAST_USED_SHARE, format_percent};
+use crate::verdicts::trial::{Evidence, LATENCY_P99, LEAST_USED_SHARE, format_percent};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::trial::Objective;
 use judge::Percent;
@@ -50,6 +50,27 @@ pub(super) fn overloaded_the_rest(e: &Evidence) -> bool {
     faulty_share(e).0 < 0.8 * equal_share(e).0 && failed_at_healthy > 1.0 && e.timed_out().0 > 1.0
 }
 
+/// For how many seconds of a typical run the weights gave some healthy server more traffic than it can handle.
+fn overloaded_seconds(e: &Evidence) -> u64 {
+    e.overloading_updates / e.totals.runs.max(1)
+}
+
+/// Whether an overload of healthy servers explains the unmet objective, even if it is too brief to show in their mean
+/// load. Their queues outlast it.
+pub(super) fn queued_at_healthy(e: &Evidence, unmet: &Objective) -> bool {
+    let faults = &e.scenario.system.faults;
+    let is_only_cause_of_delay = faults.iter().all(|fault| fault.slowdown == 1.0 && !fault.hangs);
+    let is_delayed = *unmet == LATENCY_P99 || e.timed_out().0 >= 0.1 && !can_avoid_faulty(e);
+    overloaded_seconds(e) > 0 && is_only_cause_of_delay && is_delayed
+}
+
+/// Whether the healthy servers could carry the whole load, or the faulty ones are only slow. Otherwise, a sound answer
+/// keeps sending the faulty servers their share.
+pub(super) fn can_avoid_faulty(e: &Evidence) -> bool {
+    let System { load, servers, faults, .. } = &e.scenario.system;
+    faults.iter().all(|fault| fault.fails == 0.0) || f64::from(servers - faulty_servers(e)) > load * f64::from(*servers)
+}
+
 /// Whether requests timed out in a scenario with slow servers, and latency alone doesn't change a server's weight.
 fn ignores_slow_servers(e: &Evidence) -> bool {
     let has_slow_servers = e.scenario.system.faults.iter().any(|fault| fault.slowdown > 1.0);
@@ -82,6 +103,12 @@ pub(crate) fn describe(e: &Evidence) -> String {
             format_percent(faulty_share(e)),
             equal_share(e).0,
             load.0
+        ));
+    }
+    if overloaded_seconds(e) > 0 {
+        parts.push(format!(
+            "for about {} s of each run, your weights gave a healthy server more traffic than it could handle",
+            overloaded_seconds(e)
         ));
     }
     if e.timed_out().0 >= 0.1 {

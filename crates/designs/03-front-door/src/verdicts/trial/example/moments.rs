@@ -10,6 +10,9 @@ use figures::number;
 use sim::{Time, secs};
 use std::ops::Range;
 
+/// How many seconds before a delay to look for the overload that caused it.
+const MAX_QUEUE_AGE: usize = 10;
+
 /// The way in which requests were harmed.
 #[derive(Clone, Copy, PartialEq)]
 enum Harm {
@@ -96,11 +99,19 @@ fn add_harmed(events: &mut Vec<Event>, run: &Run, harm: Harm) -> Option<(usize, 
     // A faulty server's worst second may be its first, when nothing shows the fault yet.
     let typical = typical_second(measured(run), &|second| count(server, second))?;
     let is_faulty = run.is_faulty(server, typical);
-    let index = if is_faulty {
+    let worst = if is_faulty {
         typical
     } else {
         measured(run).max_by_key(|&second| count(server, second))?
     };
+    // A queue outlasts the weights that built it, and those in force by then may be sound.
+    let is_overloaded = |&second: &usize| {
+        let rate = run.system.rate() * run.seconds[second].share(server);
+        harm != Harm::Error && run.capacity(server, second).is_some_and(|capacity| rate > capacity)
+    };
+    let index = (worst.saturating_sub(MAX_QUEUE_AGE)..=worst)
+        .rfind(is_overloaded)
+        .unwrap_or(worst);
     let second = &run.seconds[index];
 
     let equal_share = 1.0 / f64::from(run.system.servers);
@@ -125,14 +136,13 @@ fn add_harmed(events: &mut Vec<Event>, run: &Run, harm: Harm) -> Option<(usize, 
         );
         events.push(Event::new(at, text));
     }
-    let mut text = format!(
-        "in 1 s, server {server} gets {}",
-        counted(second.of(server).requests(), "request")
-    );
-    if let Some(capacity) = run.capacity(server, index) {
-        text += &format!(" and can handle about {}", capacity.round());
+    let mut text = traffic(run, server, index);
+    if index < worst {
+        events.push(Event::new(at + secs(1), text));
+        let requests = counted(run.seconds[worst].of(server).requests(), "request");
+        text = format!("server {server} still has a queue, and gets {requests} in 1 s");
     }
-    let harmed = count(server, index);
+    let harmed = count(server, worst);
     let ending = if harmed == 1 { "s" } else { "" };
     let harmed = grouped(harmed);
     text += &match harm {
@@ -140,8 +150,17 @@ fn add_harmed(events: &mut Vec<Event>, run: &Run, harm: Harm) -> Option<(usize, 
         Harm::Timeout => format!("; {harmed} time{ending} out"),
         _ => format!("; {harmed} fail{ending} with an error"),
     };
-    events.push(Event::failure(at + secs(1), text));
+    events.push(Event::failure(secs(worst as u64 + 1), text));
     Some((index, Cause::Traffic { server, other, second: index }))
+}
+
+fn traffic(run: &Run, server: usize, second: usize) -> String {
+    let requests = counted(run.seconds[second].of(server).requests(), "request");
+    let capacity = run.capacity(server, second);
+    let capacity = capacity.map_or_else(String::new, |capacity| {
+        format!(" and can handle about {}", capacity.round())
+    });
+    format!("in 1 s, server {server} gets {requests}{capacity}")
 }
 
 /// Shows a second in which every weight was 0, and returns it.
