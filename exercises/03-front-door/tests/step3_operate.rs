@@ -1,4 +1,4 @@
-//! Step 3 · operate: the weights must work in steady state and under eleven kinds of fault.
+//! Step 3 · operate: the weights must work in steady state and under twelve kinds of fault.
 
 use designs::front_door::{at_least, at_most, ms, operate, percent};
 use front_door::step3_operate::answer;
@@ -124,6 +124,14 @@ fn keeps_serving_as_a_fault_spreads() {
 #[test]
 fn handles_faults_that_last_a_day() {
     operate::day_long_faults().run(answer).assert_passes();
+}
+
+/// Made-up faults: every server fails the same share of its requests, from 5% to 90%, with green
+/// checks. The success rate must be at least 80% of what equal weights achieve. The first 10 s
+/// aren't measured.
+#[test]
+fn copes_with_any_shared_error_rate() {
+    operate::shared_error_rates().run(answer).assert_passes();
 }
 
 #[test]

@@ -3,11 +3,13 @@
 //! A case is a series of incidents. Each one ends, and its servers must get traffic again before the next one starts.
 
 pub(crate) mod cluster;
+pub(super) mod shared_fault;
 mod story;
 
 use crate::model::policy::Answer;
 use cluster::{Cluster, SERVERS, Symptom};
 use design_kit::invariants::{Counterexample, Draw, Fault, search};
+use judge::pool;
 use sim::{Time, secs};
 use std::ops::{Range, RangeInclusive};
 
@@ -20,23 +22,23 @@ const FAULTS: [Fault<Vec<Incident>>; 3] = [
         cases: 5,
         draw: |draw| {
             let repeats = draw.count(0..=10) as usize;
-            let last = Incident::of_a_few(draw, MINUTE..=secs(180));
+            let last = Incident::of_a_few(draw);
             let servers = draw.maybe(|draw| servers(draw, 1..=MAX_AVOIDED));
             let earlier = Incident::brief(draw, servers.unwrap_or(last.faults[0].0.clone()));
             [vec![earlier; repeats], vec![last]].concat()
         },
     },
-    // A few servers fail, after a fault on many. Cautious weights may stay equal for some minutes after that one.
+    // A few servers fail, after a fault on many.
     Fault {
         cases: 3,
         draw: |draw| {
             let servers = servers(draw, 10..=SERVERS);
             let earlier = Incident::brief(draw, servers);
-            vec![earlier, Incident::of_a_few(draw, secs(300)..=secs(360))]
+            vec![earlier, Incident::of_a_few(draw)]
         },
     },
-    // Three kinds of fault share one day, which is long enough for a timer of 24 hours to expire. None is on the first or
-    // last server, because an answer may take those for the ends of a whole round of calls.
+    // Three kinds of fault share one day, which is long enough for a timer of 24 hours to expire. None is on the first
+    // or last server, because an answer may take those for the ends of a whole round of calls.
     Fault {
         cases: 2,
         draw: |draw| {
@@ -90,10 +92,10 @@ impl Incident {
     }
 
     /// A fault that the weights must avoid.
-    fn of_a_few(draw: &mut Draw, after: RangeInclusive<Time>) -> Incident {
+    fn of_a_few(draw: &mut Draw) -> Incident {
         let faults = vec![(servers(draw, 1..=MAX_AVOIDED), draw.one_of(&SYMPTOMS[..4]))];
         let lasts = draw.time(MIN_JUDGED..=secs(180), secs(1));
-        Incident { after: draw.time(after, secs(1)), faults, lasts }
+        Incident { after: draw.time(secs(10)..=secs(180), secs(1)), faults, lasts }
     }
 
     fn servers(&self) -> impl Iterator<Item = (usize, Symptom)> {
@@ -110,11 +112,11 @@ fn servers(draw: &mut Draw, count: RangeInclusive<usize>) -> Range<usize> {
 
 /// Fails weights that don't avoid a failing server, or don't take a server back when it recovers.
 pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
-    search(&FAULTS, |incidents| run(&incidents, answer()))
+    let seed = pool::seeds(1).next().expect("a pool has seeds");
+    search(&FAULTS, |incidents| run(&incidents, Cluster::new(answer(), seed)))
 }
 
-fn run(incidents: &[Incident], weights: Answer) -> Option<Counterexample> {
-    let mut cluster = Cluster::new(weights);
+fn run(incidents: &[Incident], mut cluster: Cluster) -> Option<Counterexample> {
     let mut history = story::History::new();
     for incident in incidents {
         cluster.run(incident.after);

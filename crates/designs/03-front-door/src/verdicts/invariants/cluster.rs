@@ -1,11 +1,14 @@
-//! The servers of a made-up case. Requests are split in exact proportion to the weights, and counted in bulk.
+//! The servers of a made-up case. Their requests are counted in bulk.
+//!
+//! Each server's arrivals and requests in flight are Poisson counts. Without that noise, identical servers would stay
+//! in step, whereas real weights eject them at different times, and oscillate if they follow the requests in flight.
 //!
 //! Compared with the simulator, this model:
 //!
 //! - Advances a second at a time, so faults start and statistics expire only on whole seconds.
-//! - Has no random arrivals or service times. A server queues only above its capacity, and the requests that it gets in
-//!   one second all have the same latency, so they all time out or none does.
-//! - Estimates the requests in flight from their latency.
+//! - Has no random service times. A server queues only above its capacity, and the requests that it gets in one
+//!   second all have the same latency, so they all time out or none does.
+//! - Estimates the mean number of requests in flight from their latency.
 //! - Has no background errors, and no server that fails only some of its requests.
 //! - Empties a faulty server's queue when the fault ends.
 //! - Weighs healthy servers only every [`ROUND_PERIOD`] seconds for most of a long fault.
@@ -15,7 +18,7 @@
 use crate::model::policy::{Answer, Counts, View};
 use crate::model::rules::{effective_weight, weight_inputs};
 use crate::model::system::journal::Weighed;
-use sim::{Time, ms, secs};
+use sim::{Stream, Time, ms, secs};
 use std::ops::Range;
 
 pub(super) const SERVERS: usize = 20;
@@ -24,9 +27,9 @@ const RATE: f64 = 960.0;
 const WORKERS: u64 = 8;
 /// The seconds that an answer's statistics cover.
 const WINDOW: usize = 10;
-/// The seconds between whole rounds of calls, for most of a long fault. An answer that collects a round at a time relies
-/// on those, and the 60 calls for three servers between them keep one that counts to 20 in step. One that uses rounds as
-/// its clock sees 90 minutes in a day, so a timer of an hour expires.
+/// The seconds between whole rounds of calls, for most of a long fault. An answer that collects a round at a time
+/// relies on those, and the 60 calls for three servers between them keep one that counts to 20 in step. One that uses
+/// rounds as its clock sees 90 minutes in a day, so a timer of an hour expires.
 pub(super) const ROUND_PERIOD: u64 = 21;
 /// The time that an answer gets to adjust, with whole rounds of calls, before and after those that are sampled.
 const ADJUSTMENT: Time = secs(300);
@@ -56,12 +59,12 @@ pub(super) struct Decision {
 pub(super) struct Server {
     pub(super) symptom: Option<Symptom>,
     weight: f64,
-    /// The fraction of a request that rounding has left over.
-    owed: f64,
     /// Requests that wait for a worker.
     queued: u32,
     /// Requests that will time out in the next second.
     timing_out: u32,
+    /// The total latency of the last second's other requests.
+    total_latency: Time,
     /// The requests that completed in each of the last seconds.
     recent: [Counts; WINDOW],
     /// The requests that it got in the latest [`Cluster::run`].
@@ -73,8 +76,8 @@ pub(super) struct Server {
 }
 
 impl Server {
-    /// Handles one second's requests, and returns how many are in flight at the end of it.
-    fn serve(&mut self, second: u64, sent: u32) -> u32 {
+    /// Handles one second's requests.
+    fn serve(&mut self, second: u64, sent: u32) {
         let mut counts = Counts { answers: 0, errors: self.timing_out, time: secs(self.timing_out.into()) };
         // A latency of `None` is a timeout.
         let (latency, succeeds) = match self.symptom {
@@ -89,8 +92,12 @@ impl Server {
         let answers = if succeeds { completed } else { 0 };
         counts.merge(&Counts { answers, errors: completed - answers, time });
         self.recent[second as usize % WINDOW] = counts;
-        // By Little's law, the seconds of latency per second are the requests in flight.
-        self.timing_out + (time.as_secs() + 0.5) as u32
+        self.total_latency = time;
+    }
+
+    /// Draws the number of requests in flight. By Little's law, its mean is the seconds of latency per second.
+    fn in_flight(&self, random: &mut Stream) -> u32 {
+        self.timing_out + poisson(random, self.total_latency.as_secs())
     }
 
     /// Queues one second's requests, and returns their latency unless they time out.
@@ -118,6 +125,20 @@ impl Server {
     }
 }
 
+/// Draws a count from a Poisson distribution or, for a large mean, from a bell curve with the same variance.
+fn poisson(random: &mut Stream, mean: f64) -> u32 {
+    if mean > 16.0 {
+        let deviations = 2.0 * (random.unit() + random.unit() + random.unit()) - 3.0;
+        return (mean + deviations * mean.sqrt() + 0.5) as u32;
+    }
+    let mut left = mean;
+    let arrives_in_time = |_: &u32| {
+        left -= random.exponential(secs(1)).as_secs();
+        left > 0.0
+    };
+    (0..u32::MAX).take_while(arrives_in_time).count() as u32
+}
+
 /// The load balancer and its servers.
 pub(super) struct Cluster {
     weights: Answer,
@@ -125,12 +146,13 @@ pub(super) struct Cluster {
     open: [u32; SERVERS],
     counts: [Counts; SERVERS],
     second: u64,
+    random: Stream,
 }
 
 impl Cluster {
-    pub(super) fn new(weights: Answer) -> Cluster {
+    pub(super) fn new(weights: Answer, seed: u64) -> Cluster {
         let (servers, open, counts) = Default::default();
-        Cluster { weights, servers, open, counts, second: 0 }
+        Cluster { weights, servers, open, counts, second: 0, random: Stream::new(seed, 0) }
     }
 
     pub(super) fn now(&self) -> Time {
@@ -149,8 +171,8 @@ impl Cluster {
         }
     }
 
-    /// Runs for a period, and returns the part of it in which only the faulty servers were weighed every second. Weighing
-    /// every server all day would take 1.7 million calls, which is too slow in the interpreter.
+    /// Runs for a period, and returns the part of it in which only the faulty servers were weighed every second.
+    /// Weighing every server all day would take 1.7 million calls, which is too slow in the interpreter.
     pub(super) fn run_sampled(&mut self, period: Time) -> Range<Time> {
         let (end, adjustment) = (self.now() + period, period.min(ADJUSTMENT));
         self.run(adjustment);
@@ -174,6 +196,12 @@ impl Cluster {
 
     fn step(&mut self, is_whole_round: bool) {
         let now = self.now();
+        let is_weighed = |server: &Server| is_whole_round || server.symptom.is_some();
+        for (open, server) in self.open.iter_mut().zip(&self.servers) {
+            if is_weighed(server) {
+                *open = server.in_flight(&mut self.random);
+            }
+        }
         let check = &|number: usize| match self.servers[number].symptom {
             Some(Symptom::FailsFast { check_ok } | Symptom::Hangs { check_ok }) => check_ok,
             Some(Symptom::Slow) | None => true,
@@ -181,18 +209,19 @@ impl Cluster {
         let (inputs, fleet) = weight_inputs(&View { now, in_flight: &self.open, counts: &self.counts, check });
         let mut total = 0.0;
         for (server, input) in self.servers.iter_mut().zip(&inputs) {
-            if is_whole_round || server.symptom.is_some() {
+            if is_weighed(server) {
                 server.weight = self.weights.weight(input, &fleet);
             }
             total += effective_weight(server.weight);
         }
         for (number, server) in self.servers.iter_mut().enumerate() {
-            if total > 0.0 {
-                server.owed += RATE * effective_weight(server.weight) / total;
-            }
-            let sent = server.owed as u32;
-            server.owed -= f64::from(sent);
-            self.open[number] = server.serve(self.second, sent);
+            let share = if total > 0.0 {
+                effective_weight(server.weight) / total
+            } else {
+                0.0
+            };
+            let sent = poisson(&mut self.random, RATE * share);
+            server.serve(self.second, sent);
             self.counts[number] = Counts::default();
             server
                 .recent
@@ -205,11 +234,14 @@ impl Cluster {
     }
 }
 
-/// The first server's share of the requests while it fails fast, for comparison with the simulator.
-pub fn share_while_failing(weights: Answer, from: Time, lasting: Time) -> f64 {
-    let mut cluster = Cluster::new(weights);
+/// A failing server's mean share of the requests while this many fail fast, for comparison with the simulator.
+pub fn share_while_failing(weights: Answer, servers: usize, from: Time, lasting: Time, seed: u64) -> f64 {
+    let mut cluster = Cluster::new(weights, seed);
     cluster.run(from);
-    cluster.servers[0].symptom = Some(Symptom::FailsFast { check_ok: true });
+    for server in &mut cluster.servers[..servers] {
+        server.symptom = Some(Symptom::FailsFast { check_ok: true });
+    }
     cluster.run(lasting);
-    cluster.servers[0].share(lasting)
+    let shares = cluster.servers[..servers].iter().map(|server| server.share(lasting));
+    shares.sum::<f64>() / servers as f64
 }

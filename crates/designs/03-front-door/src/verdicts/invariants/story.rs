@@ -9,8 +9,8 @@ use design_kit::invariants::{Counterexample, Violation};
 use sim::Time;
 use std::ops::Range;
 
-const BALANCER: &str = "load balancer";
-const SERVERS: &str = "servers";
+pub(super) const BALANCER: &str = "load balancer";
+pub(super) const SERVERS: &str = "servers";
 
 /// The incidents of a case so far.
 pub(super) struct History {
