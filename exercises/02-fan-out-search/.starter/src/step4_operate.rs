@@ -9,7 +9,7 @@
 //! - keep p99 query latency within 90 ms in steady state at peak load;
 //! - work around one machine that is slow or down;
 //! - keep most responses complete while every leaf is up to 5× slower for a few seconds, and
-//!   return to normal afterwards.
+//!   return to normal afterwards, even if that happens seven times in a minute.
 //!
 //! It may add at most 8% extra requests, from a tenth of peak load up to the peak, even during
 //! such a slowdown.
