@@ -93,11 +93,11 @@ fn keeps_the_limit_after_a_quiet_minute() {
         .assert_passes();
 }
 
-/// Seven storms in a minute, at peak load. Each lasts 5 s, and makes every leaf 3.5× to 5× slower.
-/// This is a single run, so its limits allow for noise: 10% extra requests in each storm, and 15%
-/// of queries slower than 90 ms in the third second after it.
+/// Seven storms in a minute, at peak load. Each makes every leaf 3.5× to 5× slower for 5 s.
+/// This is a single run, so its limits allow for noise. Each storm may have 10% extra requests, and
+/// from 5 s after the last, 10% of queries may take over 90 ms.
 #[test]
-fn is_back_to_normal_after_every_storm() {
+fn is_back_to_normal_after_many_storms() {
     operate::repeated_storms().run(answer).assert_passes();
 }
 

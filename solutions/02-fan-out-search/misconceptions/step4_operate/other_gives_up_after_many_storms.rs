@@ -1,5 +1,5 @@
 //! Outside the catalogue: stops hedging for good once its budget has declined 200,000 requests.
-//! Rejected by: is_back_to_normal_after_every_storm
+//! Rejected by: is_back_to_normal_after_many_storms
 //! Must say: earlier storms, your policy hedged no requests
 
 use designs::fan_out_search::{Action, Answer, Observation, Policy, ms};

@@ -19,18 +19,19 @@ const FACTORS: [f64; 7] = [5.0, 3.5, 5.0, 4.0, 5.0, 4.5, 5.0];
 const WARM_UP: Time = secs(1);
 /// The length of the brief's storm.
 const STORM: Time = secs(5);
-/// The test of a single, shorter storm allows 1.5 s.
-const RECOVERY: Time = secs(2);
-const MEASURED: Time = secs(1);
-/// Lets the measured queries finish before the next storm.
-const GAP: Time = ms(100);
+/// Long enough for a policy to see that a storm has ended.
+const GAP: Time = ms(2_500);
+/// The test of one shorter storm allows 1.5 s. After one of these, a sound delay that follows a latency percentile can
+/// need 3 s.
+const RECOVERY: Time = secs(5);
+const MEASURED: Time = secs(2);
 
 /// The task's limit is 8%, which a policy may meet only on average.
 const MAX_EXTRA: f64 = 0.1;
 /// The task's limit on p99 latency.
 const SLOW: Time = ms(90);
-/// That limit allows 1% of queries to be slow, but a second has only 200 of them. With no hedging, over 40% are slow.
-const MAX_SLOW_SHARE: f64 = 0.15;
+/// That limit allows 1% of queries to be slow, but only 400 are measured. With no hedging, over 40% are slow.
+const MAX_SLOW_SHARE: f64 = 0.1;
 
 /// One storm of the series.
 struct Storm {
@@ -38,19 +39,28 @@ struct Storm {
     earlier: usize,
     factor: f64,
     period: Range<Time>,
-    /// When latency must be back to normal.
-    afterwards: Range<Time>,
+}
+
+fn storm(earlier: usize) -> Storm {
+    let start = WARM_UP + (STORM + GAP) * earlier as u64;
+    Storm { earlier, factor: FACTORS[earlier], period: start..start + STORM }
 }
 
 fn storms() -> impl Iterator<Item = Storm> {
-    FACTORS.into_iter().enumerate().map(|(earlier, factor)| {
-        let start = WARM_UP + (STORM + RECOVERY + MEASURED + GAP) * earlier as u64;
-        let recovered = start + STORM + RECOVERY;
-        Storm { earlier, factor, period: start..start + STORM, afterwards: recovered..recovered + MEASURED }
-    })
+    (0..FACTORS.len()).map(storm)
 }
 
-/// A run of the series, in which each storm and each measured period is a phase.
+fn last_storm() -> Storm {
+    storm(FACTORS.len() - 1)
+}
+
+/// When latency must be back to normal.
+fn afterwards() -> Range<Time> {
+    let start = last_storm().period.end + RECOVERY;
+    start..start + MEASURED
+}
+
+/// A run of the series, in which each storm and the period afterwards are phases.
 struct Series {
     cell: Cell,
     run: CellRun,
@@ -58,7 +68,7 @@ struct Series {
 
 impl Series {
     fn new(policy: Answer) -> Series {
-        let periods = storms().flat_map(|storm| [storm.period, storm.afterwards]);
+        let periods = storms().map(|storm| storm.period).chain([afterwards()]);
         let phases = periods.flat_map(|period| [period.start, period.end]).collect();
         let cell = Cell { phases, ..Cell::default() };
         let seed = pool::seeds(1).next().expect("a pool has seeds");
@@ -81,15 +91,15 @@ impl Series {
     }
 }
 
-/// Fails a policy that hedges too much in any storm, or doesn't return to normal after it.
+/// Fails a policy that hedges too much in any storm, or doesn't return to normal after the last.
 pub(super) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
     let mut series = Series::new(answer());
-    storms().find_map(|storm| {
+    for storm in storms() {
         let during = series.measure(&storm.period);
         if during.extra() > MAX_EXTRA {
             return Some(story::too_many_hedges(answer(), &storm, &during));
         }
-        let after = series.measure(&storm.afterwards);
-        (after.latencies.share_above(SLOW) > MAX_SLOW_SHARE).then(|| story::still_slow(answer(), &storm, &after))
-    })
+    }
+    let after = series.measure(&afterwards());
+    (after.latencies.share_above(SLOW) > MAX_SLOW_SHARE).then(|| story::still_slow(answer(), &after))
 }

@@ -113,7 +113,7 @@ pub fn storm_after_a_quiet_minute() -> Scenario {
     scenario("sudden storm", description, knobs, &[500, 60_000, 65_000])
 }
 
-/// Seven storms in a minute, at peak load. Each storm and each recovery is checked.
+/// Seven storms in a minute, at peak load. Each storm is measured, and so is the recovery after the last.
 pub fn repeated_storms() -> Invariants<Answer> {
     Invariants::new(crate::FOLDER, "in a series of storms", first_violation)
 }

@@ -1,6 +1,6 @@
 //! Explains a failure in the series of storms.
 
-use super::{MEASURED, RECOVERY, SLOW, STORM, Series, Storm, storms};
+use super::{MEASURED, RECOVERY, SLOW, STORM, Series, Storm, afterwards, last_storm, storms};
 use crate::model::policy::{Action, Observation};
 use crate::model::system::Totals;
 use crate::model::system::journal::{Entry, Step};
@@ -32,11 +32,12 @@ pub(super) fn too_many_hedges(policy: Answer, storm: &Storm, during: &Totals) ->
     Counterexample::new(violation, Draft::story("Too many requests were hedged", story))
 }
 
-pub(super) fn still_slow(policy: Answer, storm: &Storm, after: &Totals) -> Counterexample {
-    let mut story = storms_up_to(storm);
+pub(super) fn still_slow(policy: Answer, after: &Totals) -> Counterexample {
+    let (storm, period) = (last_storm(), afterwards());
+    let mut story = storms_up_to(&storm);
     story.push(Event::new(storm.period.end, "the leaves return to their usual speed").on(LEAVES));
-    let calls = Calls::until_end_of(&storm.afterwards, policy);
-    if let Some(hedge) = calls.last_hedge.filter(|hedge| hedge.at < storm.afterwards.start) {
+    let calls = Calls::until_end_of(&period, policy);
+    if let Some(hedge) = calls.last_hedge.filter(|hedge| hedge.at < period.start) {
         story.push(hedge.event().then("the root hedges nothing after this"));
     }
     if let Some(longest) = calls.longest_wait {
@@ -47,7 +48,7 @@ pub(super) fn still_slow(policy: Answer, storm: &Storm, after: &Totals) -> Count
         "{slow} of the queries that arrived in the last {} take over {limit}",
         duration(MEASURED)
     );
-    story.push(Event::failure(storm.afterwards.end, harm).on(ROOT));
+    story.push(Event::failure(period.end, harm).on(ROOT));
     let hedged = match after.hedges {
         0 => "no requests".into(),
         _ => format!("{} of requests", fraction(after.extra())),
@@ -56,9 +57,9 @@ pub(super) fn still_slow(policy: Answer, storm: &Storm, after: &Totals) -> Count
         observed: format!(
             "{} after {}, your policy hedged {hedged}, and {slow} of queries took over {limit}",
             duration(RECOVERY),
-            describe(storm)
+            describe(&storm)
         ),
-        wanted: "p99 latency must return to normal after every storm",
+        wanted: "p99 latency must return to normal after a storm, however many came before it",
         ask: "what does your policy remember from a storm, and what makes it forget?",
     };
     Counterexample::new(violation, Draft::story("Queries stayed slow after a storm", story))
