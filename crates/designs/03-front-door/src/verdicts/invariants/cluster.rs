@@ -8,6 +8,7 @@
 //! - Advances a second at a time, so faults start and statistics expire only on whole seconds.
 //! - Has no random service times. A server queues only above its capacity, and the requests that it gets in one
 //!   second all have the same latency, so they all time out or none does.
+//! - Spreads a trickle of requests evenly.
 //! - Estimates the mean number of requests in flight from their latency.
 //! - Has no background errors, and no server that fails only some of its requests.
 //! - Empties a faulty server's queue when the fault ends.
@@ -24,6 +25,8 @@ use std::ops::Range;
 pub(super) const SERVERS: usize = 20;
 /// Requests per second.
 const RATE: f64 = 960.0;
+/// The highest rate, in requests per second, that counts as a trickle.
+const MAX_TRICKLE: f64 = 5.0;
 const WORKERS: u64 = 8;
 /// The seconds that an answer's statistics cover.
 const WINDOW: usize = 10;
@@ -59,6 +62,8 @@ pub(super) struct Decision {
 pub(super) struct Server {
     pub(super) symptom: Option<Symptom>,
     weight: f64,
+    /// The fraction of a request that rounding a trickle has left over.
+    owed: f64,
     /// Requests that wait for a worker.
     queued: u32,
     /// Requests that will time out in the next second.
@@ -76,6 +81,18 @@ pub(super) struct Server {
 }
 
 impl Server {
+    /// Draws one second's requests. A trickle is spread evenly, because a chance gap of 10 s would reset an answer's
+    /// timer. Such gaps come hours apart, but a timer of an hour can take most of a sampled day.
+    fn arrivals(&mut self, mean: f64, random: &mut Stream) -> u32 {
+        if mean > MAX_TRICKLE {
+            return poisson(random, mean);
+        }
+        self.owed += mean;
+        let sent = self.owed as u32;
+        self.owed -= f64::from(sent);
+        sent
+    }
+
     /// Handles one second's requests.
     fn serve(&mut self, second: u64, sent: u32) {
         let mut counts = Counts { answers: 0, errors: self.timing_out, time: secs(self.timing_out.into()) };
@@ -220,7 +237,7 @@ impl Cluster {
             } else {
                 0.0
             };
-            let sent = poisson(&mut self.random, RATE * share);
+            let sent = server.arrivals(RATE * share, &mut self.random);
             server.serve(self.second, sent);
             self.counts[number] = Counts::default();
             server
