@@ -60,7 +60,8 @@ fn overloaded_seconds(e: &Evidence) -> u64 {
 pub(super) fn queued_at_healthy(e: &Evidence, unmet: &Objective) -> bool {
     let faults = &e.scenario.system.faults;
     let is_only_cause_of_delay = faults.iter().all(|fault| fault.slowdown == 1.0 && !fault.hangs);
-    let is_delayed = *unmet == LATENCY_P99 || e.timed_out().0 >= 0.1 && !can_avoid_faulty(e);
+    // A stray timeout among thousands of unavoidable errors is not the cause.
+    let is_delayed = *unmet == LATENCY_P99 || 20.0 * e.timed_out().0 > e.error_rate().0 && !can_avoid_faulty(e);
     overloaded_seconds(e) > 0 && is_only_cause_of_delay && is_delayed
 }
 
