@@ -93,6 +93,14 @@ fn keeps_the_limit_after_a_quiet_minute() {
         .assert_passes();
 }
 
+/// Seven storms in a minute, at peak load. Each makes every leaf 3.5× to 5× slower for 5 s.
+/// This is a single run, so its limits allow for noise. Each storm may have 10% extra requests, and
+/// from 5 s after the last, 10% of queries may take over 90 ms.
+#[test]
+fn is_back_to_normal_after_many_storms() {
+    operate::repeated_storms().run(answer).assert_passes();
+}
+
 #[test]
 #[ignore = "`cargo learn claim 02/operate` runs this after you commit a prediction"]
 fn measures_the_claim() {
