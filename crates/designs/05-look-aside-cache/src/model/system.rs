@@ -5,11 +5,13 @@ mod caches;
 mod database;
 pub(crate) mod journal;
 mod measure;
+mod popularity;
 
 pub use caches::Caches;
 pub(crate) use caches::STALE_THRESHOLD;
 pub use database::Database;
 pub use measure::{SLICE, Slice, Totals, ratio};
+pub(crate) use popularity::Popularity;
 
 use crate::model::policy::Policy;
 use design_kit::Simulation;

@@ -3,7 +3,7 @@
 use super::database::DATABASE;
 use super::journal::{Entry, Step};
 use super::measure::{SLICE, Slice, Totals};
-use super::{Msg, System};
+use super::{Msg, Popularity, System};
 use crate::model::policy::{Observation, OnError, OnMiss, Policy};
 use design_kit::journal;
 use sim::parts::{Arrivals, InFlight, Key, slice_at};
@@ -60,8 +60,7 @@ pub struct Caches {
     key_rng: Stream,
     /// Picks when the next hot key changes, and which one.
     change_rng: Stream,
-    /// The running total of the keys' request rates, relative to the most popular key.
-    cumulative_popularity: Vec<f64>,
+    popularity: Popularity,
     keys: Vec<KeyState>,
     /// The index of the key that each query is for.
     queries: InFlight<u32>,
@@ -74,18 +73,12 @@ pub struct Caches {
 impl Caches {
     /// Creates a warm cache, in which each entry is fresh with its steady-state probability.
     pub(super) fn new(system: &System, policy: Box<dyn Policy>, seed: u64) -> Caches {
-        let mut sum = 0.0;
-        let cumulative_popularity: Vec<f64> = (1..=system.keys)
-            .map(|k| {
-                sum += 1.0 / f64::from(k);
-                sum
-            })
-            .collect();
+        let popularity = Popularity::new(system.keys);
         let mut rng = Stream::new(seed, u64::MAX - 2);
         let lifetime = system.ttl.as_secs();
         let initial_state = |k: u32| {
             // An entry is refilled by the first request after it expires, and is then fresh for one TTL.
-            let key_rate = system.rate / f64::from(k) / sum;
+            let key_rate = system.rate / f64::from(k) / popularity.total;
             let [presence, ttl_left] = [rng.unit(), rng.unit()];
             let fresh = presence < key_rate * lifetime / (1.0 + key_rate * lifetime);
             // Expired entries stay in the cache.
@@ -94,7 +87,7 @@ impl Caches {
         };
         Caches {
             keys: (1..=system.keys).map(initial_state).collect(),
-            cumulative_popularity,
+            popularity,
             policy,
             arrivals: Arrivals::Steady { per_s: system.rate, until: system.end },
             arrival_rng: Stream::new(seed, u64::MAX),
@@ -149,12 +142,7 @@ impl Caches {
 
     fn arrive(&mut self, cx: &mut Cx<Msg>) {
         let now = cx.now();
-        let total = self.cumulative_popularity[self.cumulative_popularity.len() - 1];
-        let draw = self.key_rng.unit() * total;
-        let index = self
-            .cumulative_popularity
-            .partition_point(|up_to| *up_to <= draw)
-            .min(self.keys.len() - 1);
+        let index = self.popularity.key_at(self.key_rng.unit());
         self.slice(now).requests += 1;
         if self.keys[index].fresh_until.is_some_and(|until| now < until) {
             return self.serve(now, HIT_LATENCY);
