@@ -8,7 +8,7 @@ use sim::Time;
 pub use crate::lab::recording::record;
 pub use crate::lab::sampling::sample;
 pub use crate::model::system::journal::Entry;
-pub use crate::verdicts::invariants::process::amplification_in_burst;
+pub use crate::verdicts::invariants::process::{amplification_in_burst, is_overloaded_after_slowdown};
 pub use crate::verdicts::variation::Variation;
 
 /// The system for lab settings such as `failing=20`.

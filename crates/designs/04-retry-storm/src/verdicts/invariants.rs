@@ -18,12 +18,16 @@ const WINDOW: Time = secs(20);
 const BRIEF: Time = secs(30);
 /// The least healthy time before a fault. It fills the policy's counters.
 const SOON: Time = secs(10);
+/// A day of full traffic would take millions of calls, so a longer fault usually skips time after this.
+const SKIP_AFTER: Time = secs(260);
+/// The longest fault that is run in full, which the task states. It has 72,000 requests.
+const LONGEST_IN_FULL: Time = secs(1_800);
 /// The errors during which the task wants requests saved.
 const SOME_ERRORS: Trouble = Trouble::Errors(20);
 
 /// The task has only one shard down at a time, and doesn't combine faults. A healthy day costs 35,000 calls of the
 /// policy and a brief fault about 6,000, which limits the numbers of cases and of repeats.
-const FAULTS: [Fault<Case>; 10] = [
+const FAULTS: [Fault<Case>; 11] = [
     // Late faults come first. The time that a long fault skips would fill a budget that grows without limit, so its
     // story would blame the wrong cause.
     Fault { cases: 3, draw: |draw| Case::once(draw, DAY, burst) },
@@ -36,6 +40,7 @@ const FAULTS: [Fault<Case>; 10] = [
     Fault { cases: 3, draw: |draw| Case::repeated(draw, outage) },
     Fault { cases: 2, draw: Case::shards_in_turn },
     Fault { cases: 5, draw: Case::errors_after_other_faults },
+    Fault { cases: 2, draw: Case::without_skipping },
 ];
 
 /// The task limits the load at 90% errors, and a worse burst is no reason to send more.
@@ -90,6 +95,8 @@ struct Incident {
 /// The incidents that one instance of the policy handles, in order.
 struct Case {
     incidents: Vec<Incident>,
+    /// How much of each fault is run before the test skips to its last windows.
+    skip_after: Time,
     seed: u64,
 }
 
@@ -97,7 +104,11 @@ impl Case {
     fn once(draw: &mut Draw, latest: Time, kind: Kind) -> Case {
         let after = draw.time(SOON..=latest, SOON);
         let (trouble, lasts) = kind(draw);
-        Case { incidents: vec![Incident { after, trouble, lasts }], seed: draw.seed() }
+        Case {
+            incidents: vec![Incident { after, trouble, lasts }],
+            skip_after: SKIP_AFTER,
+            seed: draw.seed(),
+        }
     }
 
     /// A sound breaker may back off further each time that a fault returns quickly, so only the last one can.
@@ -121,12 +132,23 @@ impl Case {
         Case::hourly(draw, faults.collect())
     }
 
+    /// Skipping time tests a policy's timers, but hides most failures from its counters. The fault with the fewest
+    /// successes comes first, so that a policy's lifetime totals have few to set against its failures.
+    fn without_skipping(draw: &mut Draw) -> Case {
+        let troubles = [Trouble::Errors(90), any_shard(draw), SOME_ERRORS];
+        let faults = troubles.map(|trouble| draw.maybe(|draw| (trouble, draw.time(WINDOW..=LONGEST_IN_FULL, WINDOW))));
+        let case = Case::hourly(draw, faults.into_iter().flatten().collect());
+        Case { skip_after: LONGEST_IN_FULL, ..case }
+    }
+
     /// Leaves a healthy hour between faults, after which a sound policy no longer holds one against the next.
     fn hourly(draw: &Draw, faults: Vec<(Trouble, Time)>) -> Case {
         let incident = |(trouble, lasts)| Incident { after: HOUR, trouble, lasts };
         let mut incidents = Vec::from_iter(faults.into_iter().map(incident));
-        incidents[0].after = SOON;
-        Case { incidents, seed: draw.seed() }
+        if let Some(first) = incidents.first_mut() {
+            first.after = SOON;
+        }
+        Case { incidents, skip_after: SKIP_AFTER, seed: draw.seed() }
     }
 }
 
@@ -164,12 +186,8 @@ fn harm_during(trouble: Trouble, tally: &Tally) -> Option<Harm> {
     }
 }
 
-/// A day of full traffic would take millions of calls, so a longer fault skips time after this. It is enough for a
-/// thousand failures on one shard.
-const SKIP_AFTER: Time = secs(260);
-
 /// Runs a fault, and judges its first and last windows.
-fn endure(process: &mut Process, Incident { trouble, lasts, .. }: Incident) -> Option<Finding> {
+fn endure(process: &mut Process, Incident { trouble, lasts, .. }: Incident, skip_after: Time) -> Option<Finding> {
     process.start(trouble, lasts);
     let mut tally = process.run(lasts.min(WINDOW));
     // Saved-up retries are spent at once, so a longer measurement would hide them.
@@ -178,8 +196,8 @@ fn endure(process: &mut Process, Incident { trouble, lasts, .. }: Incident) -> O
     }
     // Two windows follow any skip, so that the last one sees nothing that was decided before it.
     let ending = (lasts - WINDOW).min(WINDOW * 2);
-    process.run((lasts - ending).min(SKIP_AFTER) - WINDOW);
-    process.skip(lasts - ending - SKIP_AFTER);
+    process.run((lasts - ending).min(skip_after) - WINDOW);
+    process.skip(lasts - ending - skip_after);
     process.run(ending - WINDOW);
     if ending > Time::ZERO {
         tally = process.run(ending.min(WINDOW));
@@ -238,7 +256,8 @@ fn run(case: Case, policy: Answer) -> Option<Counterexample> {
     case.incidents.into_iter().find_map(|incident| {
         process.idle(incident.after - SOON);
         process.run(SOON);
-        let (harm, tally) = endure(&mut process, incident).or_else(|| recover(&mut process, incident))?;
+        let (harm, tally) =
+            endure(&mut process, incident, case.skip_after).or_else(|| recover(&mut process, incident))?;
         Some(story::tell(&process, harm, &tally))
     })
 }

@@ -1,9 +1,9 @@
-//! The coarse model that judges long faults must agree with the simulator on a short one.
+//! The coarse model that judges long faults must agree with the simulator on short ones.
 
-use designs::retry_storm::internal::amplification_in_burst;
+use designs::retry_storm::internal::{amplification_in_burst, is_overloaded_after_slowdown};
 use designs::retry_storm::percent;
 use designs::retry_storm::rules::RetryUpTo;
-use designs::retry_storm::system::{System, SystemRun};
+use designs::retry_storm::system::{Slowdown, System, SystemRun};
 use sim::{Time, secs};
 
 /// The fault is 20 s of 90% errors, the shortest burst that is judged. It starts once the policy's counters are full.
@@ -46,4 +46,39 @@ fn a_retry_budget_limits_the_load_in_both_models() {
 fn retries_without_a_budget_multiply_the_load_in_both_models() {
     let values = agreed_amplification(RetryUpTo::without_backoff(4));
     assert!(values.iter().all(|value| *value > LIMIT), "{values:?}");
+}
+
+/// On how many of five seeds the dependency is still overloaded 20 s after a slowdown, in the coarse model and in the
+/// simulator.
+fn collapses(policy: RetryUpTo, lost: u64, lasting: Time) -> [usize; 2] {
+    const LATER: Time = secs(20);
+    let end = FROM + lasting + LATER;
+    let slowdown = Slowdown { from: FROM, lasting, speed: 1.0 - lost as f64 / 100.0 };
+    let system = System { slowdown: Some(slowdown), end, ..System::default() };
+
+    let coarse = |seed: &u64| is_overloaded_after_slowdown(Box::new(policy), lost, FROM, lasting, LATER, *seed);
+    let simulated = |seed: &u64| {
+        let run = SystemRun::new(&system, &mut || Box::new(policy), *seed);
+        let last_second = run.finish().totals().span(end - secs(1), end);
+        2 * last_second.goodput < last_second.completed
+    };
+    [(0..5).filter(coarse).count(), (0..5).filter(simulated).count()]
+}
+
+/// The queue alone stays shorter than the timeout, so the storm starts with attempts that are also slow to process.
+#[test]
+fn a_mild_slowdown_starts_a_retry_storm_in_both_models() {
+    for (lost, lasting) in [(33, secs(6)), (40, secs(4))] {
+        let counts = collapses(RetryUpTo::without_backoff(4), lost, lasting);
+        assert!(
+            counts.iter().all(|count| *count >= 4),
+            "{lost}% for {lasting}: {counts:?}"
+        );
+    }
+}
+
+#[test]
+fn a_retry_budget_survives_a_mild_slowdown_in_both_models() {
+    let policy = RetryUpTo { budget: percent(20), ..RetryUpTo::without_backoff(4) };
+    assert_eq!(collapses(policy, 40, secs(4)), [0, 0]);
 }

@@ -3,14 +3,14 @@
 //! Compared with the simulator, this model:
 //!
 //! - Runs one of the ten processes, with a tenth of the capacity to itself, as if the other nine did the same.
-//! - Spaces requests evenly, and replaces the workers with one queue that takes a fixed time per attempt. A successful
-//!   response takes exactly [`LATENCY`] unless the queue has built up.
+//! - Spaces requests evenly, and drains its queue at a constant rate, because the noise of ten processes and 50 workers
+//!   mostly cancels out. Each attempt's own service time is still random.
 //! - Loses only first attempts, and gives those losses, and all light traffic, to each shard in turn.
 //! - Has only an unbounded FIFO queue, with no cancellation, and no layer above that calls again.
 //! - Has light traffic for most of its healthy time, so a policy that counts requests sees far fewer.
-//! - Skips the middle of a long fault, by advancing only the policy's clock.
+//! - Can skip the middle of a long fault, by advancing only the policy's clock.
 //!
-//! The `coarse_model` test compares the attempts per request during an error burst in the two models.
+//! The `coarse_model` test compares the two models' load during an error burst, and their recovery from a slowdown.
 
 use crate::model::policy::{Answer, Counts, Failure, Gate, Next, Observation};
 use crate::model::system::journal::Step;
@@ -19,8 +19,8 @@ use sim::{Stream, Time, ms, secs};
 
 pub(super) const SHARDS: usize = 10;
 pub(super) const TIMEOUT: Time = secs(1);
-/// The latency of a response when there is no queue.
-pub(super) const LATENCY: Time = ms(100);
+/// The mean service time, which is exponentially distributed.
+pub(super) const SERVICE_TIME: Time = ms(100);
 /// A lost attempt is hidden if its request succeeds within the simulated tests' highest latency limit.
 pub(super) const HIDDEN_WITHIN: Time = secs(3);
 const USER_DEADLINE: Time = secs(10);
@@ -205,24 +205,23 @@ impl Process {
     }
 
     /// Updates the counters, and returns those of the process and of the request's shard.
-    fn count(&mut self, request: &Request, change: fn(&mut Counts)) -> [Counts; 2] {
-        [SHARDS, request.shard].map(|index| {
-            self.counts[index].count(request.due, change);
-            self.counts[index].sum(request.due)
-        })
+    fn count(&mut self, request: &Request, change: impl Fn(&mut Counts)) -> [Counts; 2] {
+        let mut count = |index: usize| {
+            let counts = &mut self.counts[index];
+            counts.count(request.due, &change);
+            counts.sum(request.due)
+        };
+        [count(SHARDS), count(request.shard)]
     }
 
     /// Makes the request's next call of the policy, and schedules whatever follows.
     fn advance(&mut self, mut request: Request, tally: &mut Tally) {
         let Request { due: at, shard, tries, outcome, .. } = request;
-        let [process, this_shard] = self.count(
-            &request,
-            match outcome {
-                None => |_| {},
-                Some(Failure::None) => |c| c.successes += 1,
-                Some(_) => |c| c.failures += 1,
-            },
-        );
+        let [process, this_shard] = self.count(&request, |c| match outcome {
+            None => {}
+            Some(Failure::None) => c.successes += 1,
+            Some(_) => c.failures += 1,
+        });
         let seen = Observation {
             tries,
             failure: outcome.unwrap_or_default(),
@@ -299,9 +298,11 @@ impl Process {
         }
         let starts = self.queue_empties.max(request.due);
         self.queue_empties = self.slowdown.completion_time(starts, QUEUE_TIME);
-        match self.queue_empties - request.due {
-            wait if wait > TIMEOUT => (Failure::TimedOut, TIMEOUT),
-            wait => (Failure::None, wait.max(LATENCY)),
+        // Slow attempts time out well before the wait alone reaches the timeout, and their retries can start a storm.
+        let work = self.random.exponential(SERVICE_TIME);
+        match self.slowdown.completion_time(starts, work) - request.due {
+            latency if latency > TIMEOUT => (Failure::TimedOut, TIMEOUT),
+            latency => (Failure::None, latency),
         }
     }
 }
@@ -313,4 +314,19 @@ pub fn amplification_in_burst(policy: Answer, percent: u64, from: Time, lasting:
     process.start(Trouble::Errors(percent), lasting);
     let Tally { attempts, requests, .. } = process.run(lasting);
     attempts as f64 / requests as f64
+}
+
+/// Whether attempts still time out in the queue, `later` after a slowdown has ended, for comparison with the simulator.
+pub fn is_overloaded_after_slowdown(
+    policy: Answer,
+    lost: u64,
+    from: Time,
+    lasting: Time,
+    later: Time,
+    seed: u64,
+) -> bool {
+    let mut process = Process::new(policy, seed);
+    process.run(from);
+    process.start(Trouble::Slowdown(lost), lasting);
+    process.run(lasting + later).backlog > TIMEOUT
 }

@@ -1,6 +1,6 @@
 //! Describes the harm that a policy did in a generated case.
 
-use super::process::{Episode, HIDDEN_WITHIN, LATENCY, Process, SHARDS, Tally, Trouble};
+use super::process::{Episode, HIDDEN_WITHIN, Process, SERVICE_TIME, SHARDS, Tally, Trouble};
 use super::{Harm, SOON};
 use crate::model::policy::Next;
 use crate::model::system::MAX_BACKOFF;
@@ -106,7 +106,7 @@ fn quote(harm: Harm, step: &Step) -> Option<Event> {
         Step::Failed(seen, Next::GiveUp) | Step::Rejected(seen) => (seen, None),
         _ => return None,
     };
-    let is_abandoned = retry_at.is_none_or(|waited| waited + LATENCY > HIDDEN_WITHIN);
+    let is_abandoned = retry_at.is_none_or(|waited| waited + SERVICE_TIME > HIDDEN_WITHIN);
     let contributed = match harm {
         Harm::MultipliesLoad | Harm::StaysOverloaded => retry_at.is_some(),
         Harm::RejectsHealthyShards | Harm::KeepsRejecting => seen.tries == 0,
