@@ -73,8 +73,9 @@ fn recovers_when_faults_coincide() {
 }
 
 /// Made-up series of cold restarts and database outages, one of which lasts a day. Most requests
-/// for stale entries succeed throughout an outage. Within 5 minutes of each incident, its keys are
-/// refreshed, and full traffic then doesn't flood the database.
+/// for stale entries succeed throughout an outage, and at least 75% at full traffic once every
+/// entry is stale. Within 5 minutes of each incident, its keys are refreshed, and full traffic then
+/// doesn't flood the database.
 #[test]
 fn survives_a_day_long_outage() {
     operate::day_long_outage().run(answer).assert_passes();

@@ -6,8 +6,8 @@ use crate::model::system::System;
 
 pub use crate::lab::sampling::sample;
 pub use crate::model::system::journal::Entry;
-pub use crate::verdicts::invariants::FLOOD;
-pub use crate::verdicts::invariants::shop::peak_after_cold_restart;
+pub use crate::verdicts::invariants::shop::{failure_rate_in_outage, peak_after_cold_restart};
+pub use crate::verdicts::invariants::{FLOOD, MAX_FAILURE_RATE};
 pub use crate::verdicts::trial::example::Symptom;
 pub use crate::verdicts::trial::example::misses::{Log, Miss};
 

@@ -1,6 +1,6 @@
 //! Outside the catalogue: once it has seen both missing keys and errors, never refreshes a stale entry again.
 //! Rejected by: survives_a_day_long_outage
-//! Must say: had not refreshed 15 of the 15 keys
+//! Must say: had not refreshed 20 of the 20 keys
 
 use designs::look_aside_cache::{Answer, Observation, OnError, OnMiss, Policy, secs};
 

@@ -1,4 +1,4 @@
-//! Outside the catalogue: stops serving stale entries after 5,000 errors.
+//! Outside the catalogue: stops serving stale entries after 50,000 errors.
 //! Rejected by: survives_a_day_long_outage
 //! Must say: into a database outage of
 
@@ -22,7 +22,7 @@ impl Policy for Reader {
 
     fn on_error(&mut self, _seen: &Observation) -> OnError {
         self.errors += 1;
-        if self.errors > 5_000 {
+        if self.errors > 50_000 {
             return OnError::GiveUp;
         }
         OnError::ServeStale

@@ -8,7 +8,7 @@ use crate::model::policy::{Answer, OnMiss};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};
-use shop::{DATABASE, Key, QUERY_TIME, Shop, TIMEOUT, WEB};
+use shop::{DATABASE, Entry, FULL_INTERVAL, Outcomes, QUERY_TIME, RESERVED_KEYS, Shop, USUAL_INTERVAL, WEB};
 use sim::{Stream, Time, ms, secs};
 
 const FAULTS: [Fault<Vec<Incident>>; 3] = [
@@ -29,29 +29,32 @@ const FAULTS: [Fault<Vec<Incident>>; 3] = [
             earlier.into_iter().chain([long, Incident::COLD_RESTART]).collect()
         },
     },
-    // A cold restart after a healthy period. A policy's only clock is its calls, and a day of them would take too long.
+    // A cold restart after a healthy period. A policy's only clock is its calls, and two hours have 240,000 of them.
     Fault {
         cases: 2,
-        draw: |draw| vec![Incident { after: draw.time(secs(10)..=secs(1_200), secs(10)), ..Incident::COLD_RESTART }],
+        draw: |draw| vec![Incident { after: draw.time(secs(10)..=secs(7_200), secs(10)), ..Incident::COLD_RESTART }],
     },
 ];
 
 const TTL: Time = secs(600);
-/// The time between misses in steady state.
-const USUAL_INTERVAL: Time = ms(30);
-/// The time between misses in an outage, unless it is brief. A day of full traffic would take too many calls.
-const MAX_INTERVAL: Time = secs(5);
+/// The time between misses in an outage, unless it is brief. A day then has the 240,000 that the task states.
+const MAX_INTERVAL: Time = ms(360);
 /// Half of this many consecutive misses may fail in an outage: as many requests as the simulated test allows.
 const BATCH: u64 = 1_000;
-/// The number of keys requested during an incident. Each is requested half as often as the one before.
-const KEYS: usize = 15;
+/// A long outage ends with this much full traffic, because whether a waiting request is served depends on how soon its
+/// key is requested again.
+const AT_FULL_TRAFFIC: Time = secs(10);
+/// The share of those requests that may fail. A policy that waits up to 1 s for a query that has failed loses 11%.
+pub const MAX_FAILURE_RATE: f64 = 0.25;
+/// The number of keys requested during an incident. Each is requested half as often as the one before, and the last
+/// only as an outage begins.
+const KEYS: usize = 20;
+// `catch_up` needs one more for the misses on other keys.
+const _: () = assert!(KEYS < RESERVED_KEYS);
 /// How long a policy has to refresh those keys once the database is up.
 const CATCH_UP: Time = secs(300);
 /// The most queries that may be in flight: five times what the database completes within the timeout.
 pub const FLOOD: u32 = 500;
-/// At full traffic, a second has this many misses on different keys, with this interval between them.
-const FULL_TRAFFIC_MISSES: u32 = 1_000;
-const FULL_TRAFFIC_INTERVAL: Time = ms(1);
 
 #[derive(Clone, Copy)]
 struct Incident {
@@ -73,9 +76,13 @@ impl Incident {
         Incident { after: secs(10), is_cold, outage }
     }
 
-    /// A key's state when the incident begins.
-    fn key(self) -> Key {
-        Key { queried: None, has_copy: !self.is_cold }
+    fn expires_every_entry(self) -> bool {
+        self.outage >= TTL
+    }
+
+    /// What the cache holds for a key that misses.
+    fn entry(self) -> Entry {
+        if self.is_cold { Entry::Missing } else { Entry::Stale }
     }
 
     /// The incident as an event in a story, and as a noun phrase.
@@ -117,16 +124,16 @@ fn run(incidents: &[Incident], policy: Answer) -> Option<Counterexample> {
         .on(WEB),
     );
     for (earlier, &incident) in (0..).zip(incidents) {
-        shop.run_healthy(incident.after, USUAL_INTERVAL);
+        shop.run_healthy(incident.after);
+        shop.expire_all(incident.entry());
         let (event, name) = incident.describe();
         story.push(Event::fault(shop.now, event).on(if incident.is_cold { WEB } else { DATABASE }));
         let name = match earlier {
             0 => name,
             _ => format!("{name} that followed {}", counted(earlier, "earlier incident")),
         };
-        let mut keys = vec![incident.key(); KEYS];
-        let failure = outage(&mut shop, incident, &mut keys, &name)
-            .or_else(|| catch_up(&mut shop, incident, keys, &name))
+        let failure = outage(&mut shop, incident, &name)
+            .or_else(|| catch_up(&mut shop, incident, &name))
             .or_else(|| flood(&mut shop, incident, &name));
         if let Some(Failure { title, events, violation }) = failure {
             events.into_iter().for_each(|event| story.push(event));
@@ -137,67 +144,105 @@ fn run(incidents: &[Incident], policy: Answer) -> Option<Counterexample> {
 }
 
 /// Takes the database down. Requests must keep succeeding, unless the cache is cold.
-fn outage(shop: &mut Shop, incident: Incident, keys: &mut [Key], name: &str) -> Option<Failure> {
-    let (start, end) = (shop.now, shop.now + incident.outage);
+fn outage(shop: &mut Shop, incident: Incident, name: &str) -> Option<Failure> {
+    let start = shop.now;
+    shop.down_until = start + incident.outage;
+    let end = shop.down_until - AT_FULL_TRAFFIC * u64::from(incident.expires_every_entry());
     let interval = (incident.outage / (2 * BATCH)).clamp(USUAL_INTERVAL, MAX_INTERVAL);
-    let (mut misses, mut failed) = (0_u64, 0);
+    let mut misses = 0_u64;
     while shop.now < end {
-        let next = shop.now + interval;
-        let (request, succeeded) = shop.miss_in_outage(&mut keys[(misses + 1).trailing_zeros() as usize], end);
-        if misses.is_multiple_of(BATCH) {
-            failed = 0;
+        if misses == 0 || shop.outcomes.ended >= BATCH {
+            shop.outcomes = Outcomes::default();
         }
+        shop.miss((misses.trailing_zeros() as usize).min(KEYS - 1));
+        shop.wait(interval.min(end - shop.now));
         misses += 1;
-        // In busy traffic, a later request's query may serve one that waits.
-        let may_be_served = request.action == OnMiss::Wait && interval < TIMEOUT;
-        failed += u64::from(!succeeded && !may_be_served && !incident.is_cold);
-        if 2 * failed > BATCH {
-            let traffic = format!("requests miss on {KEYS} keys that have stale entries");
-            let harm = format!(
-                "{failed} of the last {} requests that missed",
-                grouped((misses - 1) % BATCH + 1)
-            );
-            let mut events = vec![Event::new(start, traffic).on(WEB)];
-            events.extend(request.events("the request fails"));
-            events.push(Event::failure(shop.now, format!("{harm} have failed")).on(WEB));
-            let violation = Violation {
-                observed: format!(
-                    "{} into {name}, your policy had failed {harm}",
-                    duration(shop.now - start)
-                ),
-                wanted: "requests must keep succeeding for as long as the database is down",
-                ask: "what did the cache hold for those keys when the outage began?",
-            };
-            return Some(Failure { title: "Requests failed during an outage", events, violation });
+        if !incident.is_cold && 2 * shop.outcomes.failed > BATCH {
+            let traffic = format!("requests miss on up to {KEYS} keys that have stale entries");
+            return failed_requests(shop, Event::new(start, traffic), start, name);
         }
-        shop.now = next.min(end).max(shop.now);
     }
-    None
+    shop.outcomes = Outcomes::default();
+    if shop.run_until_database_recovers() <= MAX_FAILURE_RATE {
+        return None;
+    }
+    let traffic = "nearly every entry is stale by now, so 2,000 requests miss each second";
+    failed_requests(shop, Event::new(end, traffic), start, name)
+}
+
+/// Describes the latest requests that missed, in an outage that began at `start`.
+fn failed_requests(shop: &Shop, traffic: Event, start: Time, name: &str) -> Option<Failure> {
+    let Outcomes { ended, failed, example } = shop.outcomes;
+    let (request, has_timed_out) = example?;
+    let harm = format!(
+        "{} of the last {} requests that missed",
+        grouped(failed),
+        grouped(ended)
+    );
+    let (outcome, ask) = if has_timed_out {
+        (
+            "the request times out",
+            "what ends a request's wait while every query fails, and how soon?",
+        )
+    } else {
+        (
+            "the request fails",
+            "what did the cache hold for those keys when the outage began?",
+        )
+    };
+    let mut events = vec![traffic.on(WEB)];
+    events.extend(request.events(outcome));
+    events.push(Event::failure(shop.now, format!("{harm} have failed")).on(WEB));
+    let violation = Violation {
+        observed: format!(
+            "{} into {name}, your policy had failed {harm}",
+            duration(shop.now - start)
+        ),
+        wanted: "requests must keep succeeding for as long as the database is down",
+        ask,
+    };
+    Some(Failure { title: "Requests failed during an outage", events, violation })
 }
 
 /// Keeps requesting the incident's keys, which the policy must query. Each query ends before the next miss.
-fn catch_up(shop: &mut Shop, incident: Incident, mut keys: Vec<Key>, name: &str) -> Option<Failure> {
+fn catch_up(shop: &mut Shop, incident: Incident, name: &str) -> Option<Failure> {
+    // Once every entry has expired, every request misses, so a cool-down that counts misses ends sooner.
+    let interval = if incident.expires_every_entry() {
+        FULL_INTERVAL
+    } else {
+        ms(5)
+    };
+    let mut keys = Vec::from_iter(0..KEYS);
     let mut random = Stream::new(1, 0);
     let (start, mut skipped, mut last_skipped) = (shop.now, 0, None);
     while shop.now < start + CATCH_UP && !keys.is_empty() {
         // Half of the misses are on other keys, which nobody has queried yet.
         let index = random.below(0, 2 * keys.len() as u64) as usize;
-        let request = shop.miss(keys.get(index).copied().unwrap_or(incident.key()));
+        let request = match keys.get(index) {
+            // A query that was retried as the outage ended may have refreshed it.
+            Some(&key) if shop.entry(key) == Entry::Fresh => {
+                keys.remove(index);
+                continue;
+            }
+            Some(&key) => shop.miss(key),
+            None => shop.first_miss(KEYS),
+        };
         let is_fetched = request.action == OnMiss::Fetch;
         if index < keys.len() && is_fetched {
             keys.remove(index);
         } else if index < keys.len() {
             (skipped, last_skipped) = (skipped + 1, Some(request));
         }
-        shop.wait(QUERY_TIME * u64::from(is_fetched) + ms(5));
+        shop.wait(QUERY_TIME * u64::from(is_fetched) + interval);
     }
     let request = last_skipped.filter(|_| !keys.is_empty())?;
     let harm = format!(
         "not refreshed {} of the {KEYS} keys that requests kept missing on",
         keys.len()
     );
-    let mut events =
-        vec![Event::new(start, "the database is up, and up to 200 requests miss each second").on(DATABASE)];
+    let rate = grouped(secs(1).as_ns() / interval.as_ns());
+    let traffic = format!("the database is up, and up to {rate} requests miss each second");
+    let mut events = vec![Event::new(start, traffic).on(DATABASE)];
     events.extend(request.events(&format!(
         "{} misses on the same {KEYS} keys have sent no query",
         grouped(skipped)
@@ -213,16 +258,15 @@ fn catch_up(shop: &mut Shop, incident: Incident, mut keys: Vec<Key>, name: &str)
 
 /// Restores the usual traffic for a second, if the incident has left most entries stale or missing.
 fn flood(shop: &mut Shop, incident: Incident, name: &str) -> Option<Failure> {
-    if !incident.is_cold && incident.outage < TTL {
+    if !incident.is_cold && !incident.expires_every_entry() {
         return None;
     }
+    shop.expire_all(incident.entry());
     let start = shop.now;
-    let request = (0..FULL_TRAFFIC_MISSES).find_map(|_| {
-        shop.wait(FULL_TRAFFIC_INTERVAL);
-        let request = shop.miss(incident.key());
-        (shop.queries() > FLOOD).then_some(request)
-    })?;
-    let mut events = vec![Event::new(start, "at full traffic, requests miss on 1,000 different keys a second").on(WEB)];
+    let request = (0..secs(1).as_ns() / FULL_INTERVAL.as_ns())
+        .find_map(|_| shop.request_at_full_traffic().filter(|_| shop.queries() > FLOOD))?;
+    let traffic = "at full traffic, requests miss on about 1,000 different keys a second";
+    let mut events = vec![Event::new(start, traffic).on(WEB)];
     events.extend(request.events("the query joins the queue"));
     let harm = "the database has 5 s of work queued, so new queries will time out and refresh nothing";
     events.push(Event::failure(shop.now, harm).on(DATABASE));

@@ -64,7 +64,7 @@ fn a_day_long_outage_quotes_a_miss_that_refreshed_nothing() {
             .assert_passes();
     });
     assert!(
-        report.observed.contains("had not refreshed 15 of the 15 keys"),
+        report.observed.contains("had not refreshed 20 of the 20 keys"),
         "{report}"
     );
     assert_shows(&example, &["database"], "have sent no query");
