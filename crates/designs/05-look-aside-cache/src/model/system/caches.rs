@@ -9,24 +9,15 @@ use design_kit::journal;
 use sim::parts::{Arrivals, InFlight, Key, slice_at};
 use sim::{Cx, Health, Id, Node, NodeView, Stream, Time, ms, secs};
 
-/// One key's cache entry and pending work.
+/// One key's pending work.
 #[derive(Clone, Debug, Default)]
 struct KeyState {
-    /// When the entry expires, or `None` if there is no entry.
-    fresh_until: Option<Time>,
     /// When the latest unanswered query was sent.
     last_query_at: Option<Time>,
     /// The number of queries in flight.
     queries: u32,
     /// The arrival times of the requests that are waiting for a result.
     waiting: Vec<Time>,
-}
-
-impl KeyState {
-    /// Makes the entry stale, if there is one.
-    fn invalidate(&mut self, now: Time) {
-        self.fresh_until = self.fresh_until.map(|until| until.min(now));
-    }
 }
 
 /// Timer kinds. A timeout also carries its query's key.
@@ -61,6 +52,9 @@ pub struct Caches {
     /// Picks when the next hot key changes, and which one.
     change_rng: Stream,
     popularity: Popularity,
+    /// When each key's entry expires, or `None` if it has no entry. A hit reads nothing else, so keeping this apart from
+    /// `keys` saves CPU cache misses.
+    fresh_until: Vec<Option<Time>>,
     keys: Vec<KeyState>,
     /// The index of the key that each query is for.
     queries: InFlight<u32>,
@@ -76,17 +70,17 @@ impl Caches {
         let popularity = Popularity::new(system.keys);
         let mut rng = Stream::new(seed, u64::MAX - 2);
         let lifetime = system.ttl.as_secs();
-        let initial_state = |k: u32| {
+        let initial_expiry = |k: u32| {
             // An entry is refilled by the first request after it expires, and is then fresh for one TTL.
             let key_rate = system.rate / f64::from(k) / popularity.total;
             let [presence, ttl_left] = [rng.unit(), rng.unit()];
             let fresh = presence < key_rate * lifetime / (1.0 + key_rate * lifetime);
             // Expired entries stay in the cache.
-            let until = if fresh { system.ttl.scale(ttl_left) } else { Time::ZERO };
-            KeyState { fresh_until: Some(until), ..KeyState::default() }
+            Some(if fresh { system.ttl.scale(ttl_left) } else { Time::ZERO })
         };
         Caches {
-            keys: (1..=system.keys).map(initial_state).collect(),
+            fresh_until: (1..=system.keys).map(initial_expiry).collect(),
+            keys: vec![KeyState::default(); system.keys as usize],
             popularity,
             policy,
             arrivals: Arrivals::Steady { per_s: system.rate, until: system.end },
@@ -104,6 +98,15 @@ impl Caches {
         slice_at(&mut self.totals.slices, SLICE, at)
     }
 
+    fn is_fresh(&self, index: usize, now: Time) -> bool {
+        self.fresh_until[index].is_some_and(|until| now < until)
+    }
+
+    /// Makes a key's entry stale, if there is one.
+    fn invalidate(&mut self, index: usize, now: Time) {
+        self.fresh_until[index] = self.fresh_until[index].map(|until| until.min(now));
+    }
+
     /// The node that stores a key.
     fn node(&self, index: usize) -> u32 {
         index as u32 % self.system.nodes
@@ -112,10 +115,10 @@ impl Caches {
     /// For each node, the share of its requests that would find a fresh entry.
     pub(crate) fn hit_rates(&self, now: Time) -> Vec<f64> {
         let mut nodes = vec![(0.0, 0.0); self.system.nodes as usize];
-        for (index, state) in self.keys.iter().enumerate() {
+        for index in 0..self.keys.len() {
             let (hits, requests) = &mut nodes[self.node(index) as usize];
             let popularity = 1.0 / (index + 1) as f64;
-            *hits += popularity * f64::from(state.fresh_until.is_some_and(|until| now < until));
+            *hits += popularity * f64::from(self.is_fresh(index, now));
             *requests += popularity;
         }
         nodes.into_iter().map(|(hits, requests)| hits / requests).collect()
@@ -136,7 +139,7 @@ impl Caches {
         Observation {
             queries: self.queries.len() as u32,
             asked: state.last_query_at.map_or(Time::MAX, |since| now - since),
-            has_copy: state.fresh_until.is_some(),
+            has_copy: self.fresh_until[index].is_some(),
         }
     }
 
@@ -144,7 +147,7 @@ impl Caches {
         let now = cx.now();
         let index = self.popularity.key_at(self.key_rng.unit());
         self.slice(now).requests += 1;
-        if self.keys[index].fresh_until.is_some_and(|until| now < until) {
+        if self.is_fresh(index, now) {
             return self.serve(now, HIT_LATENCY);
         }
         self.slice(now).missed += 1;
@@ -164,7 +167,7 @@ impl Caches {
                 self.slice(now).waited_without_query += u64::from(self.keys[index].queries == 0);
                 self.keys[index].waiting.push(now);
             }
-            OnMiss::ServeStale | OnMiss::Reject if self.keys[index].fresh_until.is_none() => {
+            OnMiss::ServeStale | OnMiss::Reject if self.fresh_until[index].is_none() => {
                 self.slice(now).rejected += 1;
             }
             OnMiss::ServeStale => self.serve_stale(index, now, HIT_LATENCY),
@@ -185,11 +188,9 @@ impl Caches {
 
     /// Records a request that was served an expired entry.
     fn serve_stale(&mut self, index: usize, arrived_at: Time, latency: Time) {
-        let too_stale = self.keys[index]
-            .fresh_until
-            .is_some_and(|until| arrived_at - until > STALE_THRESHOLD);
+        let too_stale = self.fresh_until[index].is_some_and(|until| arrived_at - until > STALE_THRESHOLD);
         record(index, arrived_at + latency, || {
-            let expired_at = self.keys[index].fresh_until.unwrap_or(arrived_at);
+            let expired_at = self.fresh_until[index].unwrap_or(arrived_at);
             Step::Served { arrived_at, stale_for: arrived_at - expired_at }
         });
         self.slice(arrived_at).stale += u64::from(too_stale);
@@ -243,20 +244,20 @@ impl Caches {
             OnError::GiveUp if self.keys[index].queries > 0 => {}
             OnError::GiveUp => {
                 let waiting = self.take_waiting(index, now);
-                if self.keys[index].fresh_until.is_some() {
+                if self.fresh_until[index].is_some() {
                     self.slice(now).failed_with_entry += waiting.len() as u64;
                 }
             }
             OnError::ServeStale => {
                 let waiting = self.take_waiting(index, now);
-                if self.keys[index].fresh_until.is_some() {
+                if self.fresh_until[index].is_some() {
                     waiting
                         .into_iter()
                         .for_each(|(arrived_at, waited)| self.serve_stale(index, arrived_at, waited));
                 }
             }
             OnError::Delete => {
-                let had_entry = self.keys[index].fresh_until.take().is_some();
+                let had_entry = self.fresh_until[index].take().is_some();
                 self.slice(now).deleted += u64::from(had_entry);
                 self.keys[index].waiting.clear();
             }
@@ -296,8 +297,8 @@ impl Node for Caches {
             Msg::Response(query, index) => {
                 let (in_time, index) = (self.close_query(query).is_some(), index as usize);
                 if in_time || self.system.stores_late_results {
-                    let state = &mut self.keys[index];
-                    (state.fresh_until, state.last_query_at) = (Some(cx.now() + self.system.ttl), None);
+                    self.fresh_until[index] = Some(cx.now() + self.system.ttl);
+                    self.keys[index].last_query_at = None;
                     record(index, cx.now(), || Step::Filled);
                     for (arrived_at, waited) in self.take_waiting(index, cx.now()) {
                         record(index, cx.now(), || Step::Served { arrived_at, stale_for: Time::ZERO });
@@ -327,20 +328,19 @@ impl Node for Caches {
             (COLD_RESTART, _) => {
                 for index in 0..self.keys.len() {
                     if self.node(index) + self.system.cold_nodes >= self.system.nodes {
-                        self.keys[index].fresh_until = None;
+                        self.fresh_until[index] = None;
                     }
                 }
             }
             (CHANGE, _) => {
-                let now = cx.now();
-                for state in self.keys.iter_mut().take(HOT_KEYS) {
-                    state.invalidate(now);
+                for index in 0..HOT_KEYS.min(self.keys.len()) {
+                    self.invalidate(index, cx.now());
                 }
                 cx.set_timer(Time::from_ms_f64(1e3 / self.system.change_rate), tag);
             }
             (SINGLE_CHANGE, _) => {
                 let index = self.change_rng.below(0, HOT_KEYS.min(self.keys.len()) as u64);
-                self.keys[index as usize].invalidate(cx.now());
+                self.invalidate(index as usize, cx.now());
                 record(index as usize, cx.now(), || Step::Changed);
                 self.schedule_single_change(Time::ZERO, cx);
             }
@@ -359,12 +359,7 @@ impl Node for Caches {
     /// Shows each cache node with its number of fresh entries.
     fn look(&self, now: Time) -> NodeView {
         let mut members = vec![(0, Health::Well); self.system.nodes as usize];
-        for (index, _) in self
-            .keys
-            .iter()
-            .enumerate()
-            .filter(|(_, state)| state.fresh_until.is_some_and(|until| now < until))
-        {
+        for index in (0..self.keys.len()).filter(|&index| self.is_fresh(index, now)) {
             members[self.node(index) as usize].0 += 1;
         }
         NodeView { kind: "cache", doing: "cached", members, ..NodeView::of::<Caches>() }
