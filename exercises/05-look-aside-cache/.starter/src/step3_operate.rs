@@ -11,6 +11,7 @@
 //! - when the database briefly returns errors, even during a cold restart.
 //!
 //! It must also serve requests through a day of errors, and not flood the database afterwards.
+//! The tests thin that day out to about 240,000 misses, as many as two healthy hours have.
 //!
 //! An entry that expires or whose value changes stays in the cache, but is *stale*. A stale
 //! response counts as a success, but few may be more than 10 s stale, unless the database is down
