@@ -94,12 +94,12 @@ fn recovers_from_an_off_peak_stall() {
         .assert_passes();
 }
 
-/// Made-up errors, stalls, slowdowns and shard outages in one process. They vary in size, start after
-/// up to a day, and recur; errors and outages last up to a day, or 30 minutes without skipping time.
-/// During each, the load stays limited, retries still help, and the healthy shards are still served.
-/// Afterwards, the queue must drain, and the policy must serve every shard and hide lost attempts
-/// again. It has over an hour for that, in case it has a long cool-down. It must also keep hiding lost
-/// attempts through a day with one request every 5 s.
+/// Made-up errors, stalls, slowdowns and shard outages in one process. They vary in size, start
+/// after up to a day, and recur; errors and outages last up to a day, or 30 minutes without
+/// skipping time. During each, the load stays limited, retries still help, and the healthy shards
+/// are still served. Afterwards, the queue must drain, and the policy must serve every shard and
+/// hide lost attempts again. It has over an hour for that, in case it has a long cool-down. It must
+/// also keep hiding lost attempts through a day with one request every 5 s.
 #[test]
 fn handles_late_and_long_faults() {
     operate::late_and_long_faults().run(answer).assert_passes();

@@ -12,6 +12,9 @@
 //! - save some of the failing requests when 20% of attempts return errors;
 //! - limit its load when 90% of attempts fail;
 //! - keep serving the healthy shards when one of the ten is down.
+//!
+//! Faults can recur. The tests run errors and outages at full traffic for up to 30 minutes each,
+//! and reach a day by skipping time.
 
 use designs::retry_storm::{Answer, Failure, Gate, Next, Observation, Policy, ms, percent, secs};
 
