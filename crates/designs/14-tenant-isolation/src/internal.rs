@@ -8,7 +8,7 @@ pub use crate::lab::sampling::sample;
 pub use crate::model::rules::Rules;
 pub use crate::model::system::journal::{Entry, Routing, Start};
 pub use crate::verdicts::incident::Incident;
-pub use crate::verdicts::invariants::rules::{CoarseOutcome, coarse_flood};
+pub use crate::verdicts::invariants::rules::{CoarseOutcome, coarse_outcome};
 pub use crate::verdicts::trial::example::tally::Tally;
 
 /// The system for lab settings such as `fault=flood count=3`.

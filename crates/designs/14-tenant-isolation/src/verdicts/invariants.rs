@@ -144,7 +144,12 @@ struct Incident {
 impl Incident {
     /// An incident on a quiet, healthy shard. Its samples are 1.2 s apart if it lasts an hour, and at most 36 s.
     fn new(kind: Kind, rate: u64, duration: Time) -> Incident {
-        let (full_time, samples) = (secs(4), 3_000);
+        let full_time = if kind == Kind::Overload {
+            rules::OVERLOAD_JUDGED * 2
+        } else {
+            secs(4)
+        };
+        let samples = 3_000;
         Incident { kind, rate, duration, regular_rate: NIGHT_RATE, is_worker_down: false, full_time, samples }
     }
 
@@ -255,14 +260,9 @@ fn run(case: Case, answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
     }
 
     let scene = play(&mut shard, case);
-    match case.incident.kind {
-        Kind::Flood => rules::uncontained_flood(&scene).or_else(|| rules::starved_flood(&scene)),
-        Kind::Poison => rules::spilled_poison(&scene),
-        Kind::Import => rules::throttled_import(&scene),
-        Kind::Overload => rules::collapse(&scene),
-    }
-    .or_else(|| rules::still_blocked(&scene, &mut shard))
-    .or_else(|| rules::still_penalised(&scene, &mut shard, answer))
+    rules::mishandled(&scene)
+        .or_else(|| rules::still_blocked(&scene, &mut shard))
+        .or_else(|| rules::still_penalised(&scene, &mut shard, answer))
 }
 
 /// Routes the case's incident from start to end.

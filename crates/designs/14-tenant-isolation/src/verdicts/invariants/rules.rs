@@ -4,16 +4,18 @@
 
 use super::shard::{Decision, REGULAR_INTERVAL, SAMPLE_INTERVAL, Shard, bystander};
 use super::story::{Failure, Scene};
-use super::{Case, DAY, Incident, Kind, MAX_PENALTY, play};
+use super::{Case, DAY, IMPORT_RATE, Incident, Kind, MAX_PENALTY, play};
 use crate::model::policy::{Answer, Route};
-use crate::model::system::SERVICE_TIME;
+use crate::model::system::{Fault, SERVICE_TIME, System};
 use design_kit::example::duration;
 use design_kit::invariants::Counterexample;
 use judge::Percent;
 use sim::{Stream, Time, secs};
 
-/// A flood or an overload is judged on its last seconds, when the policy has had as long again to react to its full rate.
-const JUDGED: Time = secs(2);
+/// A flood is judged on its last seconds, when the policy has had as long again to react to its full rate.
+const FLOOD_JUDGED: Time = secs(2);
+/// So is an overload, but for longer, because a few slow requests can make a long queue time out for a second or two.
+pub(super) const OVERLOAD_JUDGED: Time = secs(5);
 /// A flooding tenant gets no service if nothing is admitted for this long.
 const MAX_BLOCK: Time = secs(1_800);
 /// That must also cover this many calls, which random shedding doesn't reject in a row.
@@ -40,8 +42,18 @@ fn failed(decisions: &[Decision]) -> Vec<Decision> {
     decisions.iter().copied().filter(|each| !each.succeeds()).collect()
 }
 
-pub(super) fn uncontained_flood(scene: &Scene) -> Option<Counterexample> {
-    let (own, regular) = scene.split(scene.end - JUDGED..scene.end);
+/// Checks the rules that apply while the scene's incident lasts.
+pub(super) fn mishandled(scene: &Scene) -> Option<Counterexample> {
+    match scene.case.incident.kind {
+        Kind::Flood => uncontained_flood(scene).or_else(|| starved_flood(scene)),
+        Kind::Poison => spilled_poison(scene),
+        Kind::Import => throttled_import(scene),
+        Kind::Overload => collapse(scene),
+    }
+}
+
+fn uncontained_flood(scene: &Scene) -> Option<Counterexample> {
+    let (own, regular) = scene.split(scene.end - FLOOD_JUDGED..scene.end);
     let failed = failed(&regular);
     if 4 * failed.len() <= regular.len() {
         return None;
@@ -51,13 +63,13 @@ pub(super) fn uncontained_flood(scene: &Scene) -> Option<Counterexample> {
         "{} of the other tenants' {} requests failed in the last {} of the flood",
         failed.len(),
         regular.len(),
-        duration(JUDGED)
+        duration(FLOOD_JUDGED)
     );
     let quoted = admitted.into_iter().chain(failed.first()).copied().collect();
     Some(scene.tell(Failure { title: "A flood hurt its neighbours", rule: CONTAIN, quoted, at: scene.end, damage }))
 }
 
-pub(super) fn starved_flood(scene: &Scene) -> Option<Counterexample> {
+fn starved_flood(scene: &Scene) -> Option<Counterexample> {
     // A penalty for an earlier incident may still be running.
     let penalty = scene
         .case
@@ -100,7 +112,7 @@ pub(super) fn spilled_poison(scene: &Scene) -> Option<Counterexample> {
     }))
 }
 
-pub(super) fn throttled_import(scene: &Scene) -> Option<Counterexample> {
+fn throttled_import(scene: &Scene) -> Option<Counterexample> {
     let windows = scene.case.incident.duration.as_ns() / IMPORT_WINDOW.as_ns();
     (1..=windows)
         .map(|nth| scene.start + IMPORT_WINDOW * nth)
@@ -127,9 +139,12 @@ pub(super) fn throttled_import(scene: &Scene) -> Option<Counterexample> {
         })
 }
 
-pub(super) fn collapse(scene: &Scene) -> Option<Counterexample> {
-    let (_, regular) = scene.split(scene.end - JUDGED..scene.end);
-    let (failed, capacity) = (failed(&regular), (JUDGED.as_ns() / SERVICE_TIME.as_ns()) as usize);
+fn collapse(scene: &Scene) -> Option<Counterexample> {
+    let (_, regular) = scene.split(scene.end - OVERLOAD_JUDGED..scene.end);
+    let (failed, capacity) = (
+        failed(&regular),
+        (OVERLOAD_JUDGED.as_ns() / SERVICE_TIME.as_ns()) as usize,
+    );
     let succeeded = regular.len() - failed.len();
     if 2 * succeeded >= capacity {
         return None;
@@ -144,7 +159,7 @@ pub(super) fn collapse(scene: &Scene) -> Option<Counterexample> {
     let damage = format!(
         "{succeeded} of {} requests succeeded in the last {} of the overload, when the worker could complete {capacity}",
         regular.len(),
-        duration(JUDGED)
+        duration(OVERLOAD_JUDGED)
     );
     let title = "A worker's capacity was wasted";
     Some(scene.tell(Failure { title, rule: CONTAIN, quoted, at: scene.end, damage }))
@@ -229,23 +244,36 @@ fn worse_than_a_bystander(shard: &mut Shard, Case { tenant, seed, .. }: Case) ->
     (worse.saturating_sub(better).pow(2) > 25 * (worse + better)).then_some(example)
 }
 
-/// The coarse model's result for one flood, which a test compares with the simulator's.
+/// The coarse model's result for one incident, which a test compares with the simulator's.
 #[derive(Debug)]
 pub struct CoarseOutcome {
-    /// The share of the other tenants' requests that failed in the flood's last 2 s.
+    /// The share of an import's requests that failed, or else of the regular requests in the incident's last 2 s.
     pub failed: Percent,
-    /// Whether the policy contained the flood.
+    /// Whether the policy broke no rule during the incident.
     pub passes: bool,
 }
 
-/// Floods a healthy shard in the coarse model. Both rates are in requests/s.
-pub fn coarse_flood(rate: u64, regular_rate: u64, duration: Time, policy: Answer, seed: u64) -> CoarseOutcome {
-    let incident = Incident::new(Kind::Flood, rate, duration).on(regular_rate, false);
+/// Runs the shard that the system's fault strikes in the coarse model.
+pub fn coarse_outcome(system: &System, policy: Answer, seed: u64) -> CoarseOutcome {
+    let (kind, rate) = match (system.fault, system.flood_rate as u64) {
+        (Fault::Flood, rate @ ..=IMPORT_RATE) => (Kind::Import, rate),
+        (Fault::Flood, rate) => (Kind::Flood, rate),
+        (Fault::Hardware, _) => (Kind::Overload, 0),
+        (fault, _) => panic!("{fault:?} has no share of failed requests to compare"),
+    };
+    let regular_rate = (2.0 * system.utilisation / SERVICE_TIME.as_secs()).round() as u64;
+    let mut incident = Incident::new(kind, rate, system.duration).on(regular_rate, kind == Kind::Overload);
+    if kind == Kind::Import {
+        incident = incident.in_full();
+    }
     let case = Case { seed, tenant: 0, uptime: DAY, ordinary_requests: 0, history: None, incident };
     let scene = play(&mut Shard::new(policy, seed), case);
-    let (_, regular) = scene.split(scene.end - JUDGED..scene.end);
+    let judged = match kind {
+        Kind::Import => scene.split(scene.start..scene.end).0,
+        _ => scene.split(scene.end - FLOOD_JUDGED..scene.end).1,
+    };
     CoarseOutcome {
-        failed: Percent::of(failed(&regular).len() as f64 / regular.len() as f64),
-        passes: uncontained_flood(&scene).is_none(),
+        failed: Percent::of(failed(&judged).len() as f64 / judged.len() as f64),
+        passes: mishandled(&scene).is_none(),
     }
 }

@@ -5,18 +5,18 @@
 //!
 //! - The neighbours share both workers, as in fixed shards. With shuffle shards, most have another worker to turn to.
 //! - The other six workers aren't modelled, and always have room.
-//! - Every request takes the mean service time, and arrivals are more even than Poisson.
+//! - Outside an incident, the backlogs are made up, and every request takes the mean service time.
 //! - A request's outcome is decided when it is routed, so it succeeds even if its worker crashes before running it.
 //! - The router sees a crash at once.
 //! - Most incidents route only a sample of requests between their first and last seconds. Meanwhile, the
 //!   queues can barely grow and, if the tenant has traffic of its own, the neighbours send nothing.
 //! - The queues are emptied, and crashed workers restarted, between incidents.
 //!
-//! The `coarse_model` test compares the two models on one flood.
+//! The `coarse_model` test compares the two models on floods, an import and an overload.
 
 use crate::model::policy::{Answer, Request, Route, TENANT_IDS, Worker};
 use crate::model::system::{SERVICE_TIME, TIMEOUT};
-use sim::{Stream, Time, ms, ns, secs};
+use sim::{Stream, Time, ms, secs};
 use std::collections::VecDeque;
 
 /// Two workers' share of the regular tenants. Their IDs follow the tenant's, and the remaining IDs follow theirs.
@@ -53,11 +53,20 @@ pub(super) struct Traffic {
     pub(super) regular_rate: u64,
 }
 
+/// What a request does to the worker that gets it.
+#[derive(Clone, Copy)]
+enum Payload {
+    Work(Time),
+    Poison,
+}
+
 /// One call to the policy.
 #[derive(Clone, Copy)]
 pub(super) struct Decision {
     pub(super) request: Request,
     pub(super) route: Route,
+    /// Whether it joined a queue that completes it within the timeout.
+    is_in_time: bool,
 }
 
 impl Decision {
@@ -73,63 +82,81 @@ impl Decision {
 
     /// Whether the request completes within the timeout. The workers outside the shard are assumed to have room.
     pub(super) fn succeeds(&self) -> bool {
-        match self.worker() {
-            Some(worker) => SERVICE_TIME * u64::from(worker.in_flight) < TIMEOUT,
-            None => self.route == Route::Elsewhere && !(self.request.first.up && self.request.second.up),
-        }
+        self.is_in_time || (self.route == Route::Elsewhere && !(self.request.first.up && self.request.second.up))
     }
 }
 
 struct Queue {
     up: bool,
-    tenants: VecDeque<usize>,
+    /// Each request's tenant and remaining work. The first is running.
+    requests: VecDeque<(usize, Time)>,
+    /// The sum of that work.
+    work: Time,
     by_tenant: [u32; TENANT_IDS],
 }
 
 impl Queue {
-    fn new(up: bool) -> Queue {
-        Queue { up, tenants: VecDeque::new(), by_tenant: [0; TENANT_IDS] }
+    const IDLE: Queue = Queue { up: true, requests: VecDeque::new(), work: Time::ZERO, by_tenant: [0; TENANT_IDS] };
+
+    fn reset(&mut self, up: bool) {
+        while !self.requests.is_empty() {
+            self.complete_one();
+        }
+        self.up = up;
     }
 
-    fn push(&mut self, tenant: usize) {
-        self.tenants.push_back(tenant);
+    fn push(&mut self, tenant: usize, work: Time) {
+        self.requests.push_back((tenant, work));
+        self.work += work;
         self.by_tenant[tenant] += 1;
     }
 
     fn complete_one(&mut self) {
-        if let Some(tenant) = self.tenants.pop_front() {
+        if let Some((tenant, work)) = self.requests.pop_front() {
+            self.work -= work;
             self.by_tenant[tenant] -= 1;
+        }
+    }
+
+    fn run_for(&mut self, mut time: Time) {
+        while let Some((_, work)) = self.requests.front_mut() {
+            if *work > time {
+                *work -= time;
+                self.work -= time;
+                return;
+            }
+            time -= *work;
+            self.complete_one();
         }
     }
 
     fn seen_by(&self, tenant: usize) -> Worker {
         Worker {
             up: self.up,
-            in_flight: self.tenants.len() as u32,
+            in_flight: self.requests.len() as u32,
             tenant_in_flight: self.by_tenant[tenant],
         }
     }
 }
 
-/// Requests take exactly the mean service time, and arrive fairly evenly, so that a short period is enough to judge.
+/// In an incident, arrivals are Poisson and service times exponential, as in the simulator. More even traffic would
+/// seldom reach a tight limit.
 pub(super) struct Shard {
     pub(super) now: Time,
     random: Stream,
     policy: Answer,
     queues: [Queue; 2],
-    /// The time that the workers have spent on their current requests.
-    progress: Time,
 }
 
 impl Shard {
     pub(super) fn new(policy: Answer, seed: u64) -> Shard {
-        let queues = [true; 2].map(Queue::new);
-        Shard { now: Time::ZERO, random: Stream::new(seed, 0), policy, queues, progress: Time::ZERO }
+        Shard { now: Time::ZERO, random: Stream::new(seed, 0), policy, queues: [Queue::IDLE; 2] }
     }
 
     /// Empties the queues, and restarts any worker that poison has crashed.
     pub(super) fn restart(&mut self, is_worker_down: bool) {
-        self.queues = [true, !is_worker_down].map(Queue::new);
+        self.queues[0].reset(true);
+        self.queues[1].reset(!is_worker_down);
     }
 
     /// Routes every request until `end`.
@@ -162,7 +189,7 @@ impl Shard {
     pub(super) fn ordinary_request(&mut self, tenant: usize) -> Decision {
         let backlogs = [(); 2].map(|()| self.random.below(0, LIGHT_LOAD + 1));
         self.refill(tenant, backlogs, false);
-        self.route(tenant, 0, false)
+        self.route(tenant, 0, Payload::Work(SERVICE_TIME))
     }
 
     /// Routes a sample of a tenant's ordinary requests, or all of them while they fail, in case each extends a penalty.
@@ -183,54 +210,51 @@ impl Shard {
         is_worker_down: bool,
     ) -> Vec<Decision> {
         self.refill(tenant, backlogs, is_worker_down);
-        (0..count).map(|_| self.route(tenant, 0, false)).collect()
+        (0..count)
+            .map(|_| self.route(tenant, 0, Payload::Work(SERVICE_TIME)))
+            .collect()
     }
 
     fn refill(&mut self, tenant: usize, backlogs: [u64; 2], is_worker_down: bool) {
         self.restart(is_worker_down);
         for (queue, backlog) in self.queues.iter_mut().zip(backlogs).filter(|(queue, _)| queue.up) {
-            (1..=backlog).for_each(|offset| queue.push(id_after(tenant, offset)));
+            (1..=backlog).for_each(|offset| queue.push(id_after(tenant, offset), SERVICE_TIME));
         }
     }
 
     fn longest_queue(&self) -> usize {
-        self.queues[0].tenants.len().max(self.queues[1].tenants.len())
+        self.queues[0].requests.len().max(self.queues[1].requests.len())
     }
 
     fn next_request(&mut self, Traffic { tenant, rate, is_poison, regular_rate }: Traffic) -> Decision {
         let first = self.random.below(0, 2) as usize;
+        let work = Payload::Work(self.random.exponential(SERVICE_TIME));
         let decision = if self.random.below(0, rate + regular_rate) < rate {
-            self.route(tenant, first, is_poison)
+            self.route(tenant, first, if is_poison { Payload::Poison } else { work })
         } else {
             let neighbour = id_after(tenant, self.random.below(1, NEIGHBOURS + 1));
-            self.route(neighbour, first, false)
+            self.route(neighbour, first, work)
         };
-        let mean = (secs(1) / (rate + regular_rate)).as_ns();
-        let gap = ns(self.random.below(mean / 2, mean * 3 / 2));
+        let gap = self.random.exponential(secs(1) / (rate + regular_rate));
         self.now += gap;
-        self.progress += gap;
-        while self.progress >= SERVICE_TIME {
-            self.progress -= SERVICE_TIME;
-            self.queues.iter_mut().for_each(Queue::complete_one);
-        }
+        self.queues.iter_mut().for_each(|queue| queue.run_for(gap));
         decision
     }
 
     /// Calls the policy, with the queue at index `first` as the request's first worker.
-    fn route(&mut self, tenant: usize, first: usize, is_poison: bool) -> Decision {
-        let workers = [first, 1 - first].map(|index| self.queues[index].seen_by(tenant));
-        let request = Request { tenant, now: self.now, first: workers[0], second: workers[1] };
-        let decision = Decision { request, route: self.policy.route(&request) };
+    fn route(&mut self, tenant: usize, first: usize, payload: Payload) -> Decision {
+        let second = 1 - first;
+        let seen = |index: usize| self.queues[index].seen_by(tenant);
+        let request = Request { tenant, now: self.now, first: seen(first), second: seen(second) };
+        let mut decision = Decision { request, route: self.policy.route(&request), is_in_time: false };
         if decision.worker().is_some() {
-            let queue = &mut self.queues[if decision.route == Route::First {
-                first
-            } else {
-                1 - first
-            }];
-            if is_poison {
-                *queue = Queue::new(false);
-            } else {
-                queue.push(tenant);
+            let queue = &mut self.queues[if decision.route == Route::First { first } else { second }];
+            match payload {
+                Payload::Poison => queue.reset(false),
+                Payload::Work(work) => {
+                    queue.push(tenant, work);
+                    decision.is_in_time = queue.work <= TIMEOUT;
+                }
             }
         }
         decision

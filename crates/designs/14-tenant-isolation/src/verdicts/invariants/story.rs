@@ -38,7 +38,8 @@ pub(super) struct Failure {
 impl Scene {
     /// The calls in a period for the case's tenant, and those for the other tenants.
     pub(super) fn split(&self, period: Range<Time>) -> (Vec<Decision>, Vec<Decision>) {
-        let calls = self.decisions.iter().filter(|each| period.contains(&each.request.now));
+        let index = |time| self.decisions.partition_point(|each| each.request.now < time);
+        let calls = self.decisions[..index(period.end)].iter().skip(index(period.start));
         calls.partition(|each| each.request.tenant == self.case.tenant)
     }
 
