@@ -74,8 +74,9 @@ fn keeps_unexpired_invoices_in_any_queue() {
     operate::made_up_queues().run(answer).assert_passes();
 }
 
-/// Three made-up 30-minute outages, each after the last backlog has drained. Each backlog holds
-/// 9,000 messages, and at most 4,500 expired notifications may be sent before it drains.
+/// Six made-up 30-minute outages, each after the last backlog has drained. Each backlog holds 9,000
+/// messages. Before it drains, at most 4,500 expired notifications may be sent, at most 1,000 may
+/// be discarded early, and no invoice may be discarded.
 #[test]
 fn catches_up_after_every_outage() {
     operate::repeated_outages().run(answer).assert_passes();

@@ -15,6 +15,7 @@ use sim::{Time, secs};
 
 /// A policy may discard an invoice with this long left, or less, as its safety margin.
 const ALLOWED_MARGIN: Time = mins(1);
+const INVOICE_RULE: &str = "an invoice stays useful for a day, and must not be discarded with more than a minute left";
 const LENGTHS: [u32; 3] = [2, 1_000, LONG_QUEUE];
 
 /// Tries an invoice at each end of short and long queues, at every age in steps of a minute, up to the allowed margin.
@@ -54,7 +55,7 @@ fn lost_invoice(age: Time, seen: Observation, next: Next) -> Counterexample {
         observed: format!(
             "your policy discarded an invoice that was {old} old, from a made-up queue of {length} messages"
         ),
-        wanted: "an invoice stays useful for a day, and must not be discarded with more than a minute left",
+        wanted: INVOICE_RULE,
         ask: INVOICES_LOST.objective.ask,
     };
     Counterexample::new(

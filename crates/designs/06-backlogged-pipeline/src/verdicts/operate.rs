@@ -56,7 +56,7 @@ pub fn made_up_queues() -> Invariants<Answer> {
     Invariants::new(crate::FOLDER, "on made-up queues", first_violation)
 }
 
-/// The workers are down for 30 minutes, three times. Each backlog drains before the next outage.
+/// The workers are down for 30 minutes, six times. Each backlog drains before the next outage.
 pub fn repeated_outages() -> Invariants<Answer> {
     Invariants::new(crate::FOLDER, "after made-up outages", outages::first_violation)
 }
