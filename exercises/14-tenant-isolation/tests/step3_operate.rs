@@ -76,9 +76,10 @@ fn survives_a_soak_test() {
 }
 
 /// Made-up traffic: floods, poison and overload last up to 30 hours, imports up to six minutes, and
-/// some follow many earlier incidents. A flooding tenant keeps some service. Within an hour of the
-/// end, the tenant must be served like any other, even if a worker is busy or down. After a first
-/// flood of up to a minute, lightly loaded workers must serve it within 10 s.
+/// some follow many earlier incidents, or 40,000 ordinary requests. A flooding tenant gets some
+/// service every minute. Within an hour of the end, the tenant must be served like any other, even
+/// if a worker is busy or down. After a first flood of up to a minute, lightly loaded workers must
+/// serve it within 10 s.
 #[test]
 fn contains_and_forgives_a_tenant() {
     operate::made_up_traffic().run(answer).assert_passes();

@@ -1,4 +1,4 @@
-//! Outside the catalogue: reassigns a stranded tenant if it has sent many requests before.
+//! Outside the catalogue: reassigns a stranded tenant once 10,000 of its requests have been served.
 //! Rejected by: contains_and_forgives_a_tenant
 //! Must say: sent a poison request outside its shard
 
@@ -13,7 +13,7 @@ impl Policy for Router {
         let (first, second) = (request.first, request.second);
         let use_first = !second.up || (first.up && first.in_flight <= second.in_flight);
         let worker = if use_first { first } else { second };
-        if !worker.up && self.admitted[request.tenant] > 4_000 {
+        if !worker.up && self.admitted[request.tenant] > 10_000 {
             return Route::Elsewhere;
         }
         if !worker.up || worker.in_flight >= 50 || worker.tenant_in_flight >= 5 {

@@ -13,9 +13,9 @@ use shard::{Shard, Traffic};
 use sim::{Time, secs};
 use story::Scene;
 
-const FAULTS: [Fault<Case>; 16] = [
+const FAULTS: [Fault<Case>; 17] = [
     Fault { cases: 4, draw: |draw| Case::new(flood(draw, HOUR), draw).after_good_behaviour(draw) },
-    Fault { cases: 2, draw: |draw| Case::new(counted_flood(draw), draw) },
+    Fault { cases: 2, draw: |draw| Case::new(counted_flood(draw, rules::SHORT_FLOOD), draw) },
     Fault { cases: 4, draw: |draw| Case::new(poison(draw, HOUR), draw).after_good_behaviour(draw) },
     Fault { cases: 2, draw: |draw| Case::new(counted_poison(draw), draw) },
     // Poison may leave its shard only at some loads, so these cases are short and many.
@@ -38,6 +38,7 @@ const FAULTS: [Fault<Case>; 16] = [
         cases: 10,
         draw: |draw| Case::new(import(draw, IMPORT_RATE, SHORTEST), draw).after(&ANY_CAUSE, draw),
     },
+    Fault { cases: 2, draw: long_case },
     // These come last because their samples are far apart, and a policy may count each as another incident.
     Fault { cases: 3, draw: |draw| Case::new(flood(draw, LONGEST), draw) },
     Fault { cases: 3, draw: |draw| Case::new(poison(draw, LONGEST), draw) },
@@ -61,7 +62,11 @@ const SHORTEST: Time = secs(10);
 const LONGEST: Time = secs(30 * 3_600);
 /// The task says "several minutes".
 const LONGEST_IMPORT: Time = secs(360);
-/// The longest that a policy may hold an incident against a tenant. It is the time between the soak test's incidents.
+/// The longest flood in which every request is routed, and the most ordinary requests before it. The task states both.
+const LONGEST_FULL_FLOOD: Time = secs(300);
+const LONGEST_RECORD: u64 = 40_000;
+/// The longest that the task lets a policy hold an incident against a tenant. It is also the time between the soak
+/// test's incidents.
 const MAX_PENALTY: Time = HOUR;
 /// The regular requests/s that one worker gets at night.
 const NIGHT_RATE: u64 = 40;
@@ -85,9 +90,9 @@ fn flood(draw: &mut Draw, longest: Time) -> Incident {
     flood.on(draw.size(NIGHT_RATE..=highest), is_worker_down)
 }
 
-/// A policy may count a flood's requests. A minute of the brief's flood is as many as we can afford to route.
-fn counted_flood(draw: &mut Draw) -> Incident {
-    Incident::new(Kind::Flood, 400, lasting(draw, secs(60))).in_full()
+/// A policy may count a flood's requests, so this routes all of the brief's flood.
+fn counted_flood(draw: &mut Draw, longest: Time) -> Incident {
+    Incident::new(Kind::Flood, 400, lasting(draw, longest)).in_full()
 }
 
 /// From a trickle, which gives the survivor's queue time to fill, to five times the simulated rate.
@@ -114,6 +119,17 @@ fn overload(draw: &mut Draw, longest: Time) -> Incident {
 /// Up to the simulated rate, which a sample would hide.
 fn import(draw: &mut Draw, slowest: u64, longest: Time) -> Incident {
     Incident::new(Kind::Import, draw.count(slowest..=IMPORT_RATE), lasting(draw, longest)).in_full()
+}
+
+/// A tenant with a long record sends poison, and later floods for minutes. This reaches the counters that the other
+/// cases don't, but it routes so many requests that we can afford only one.
+fn long_case(draw: &mut Draw) -> Case {
+    let case = Case::new(counted_flood(draw, LONGEST_FULL_FLOOD), draw);
+    let poison = Incident::new(Kind::Poison, POISON_RATE, SHORTEST)
+        .on(0, false)
+        .in_full();
+    let history = draw.maybe(|_| History { count: 1, incident: poison, is_by_others: false, gap: MAX_PENALTY });
+    Case { history, ordinary_requests: draw.count(0..=LONGEST_RECORD), ..case }
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]

@@ -41,8 +41,10 @@ impl Backend {
         Worker { up: self.up, in_flight: self.in_flight, tenant_in_flight: self.by_tenant[tenant] }
     }
 
-    fn is_dominated_by_a_new_tenant(&self) -> bool {
-        self.by_tenant[TENANTS..].iter().any(|count| 2 * count > self.in_flight)
+    fn is_dominated_by_a_new_tenant(&self, new_tenants: usize) -> bool {
+        self.by_tenant[TENANTS..][..new_tenants]
+            .iter()
+            .any(|count| 2 * count > self.in_flight)
     }
 }
 
@@ -116,7 +118,8 @@ impl Router {
         // Make the same draws whatever happens to the request, so that every policy sees the same workload.
         let job = Job { tenant, arrived: cx.now(), work: cx.rng().exponential(SERVICE_TIME) };
         let shard = self.candidates(tenant, cx.rng().unit());
-        let [first, second] = shard.map(|worker| self.backends[worker].seen_by(tenant));
+        let seen = |worker: usize| self.backends[worker].seen_by(tenant);
+        let (first, second) = (seen(shard[0]), seen(shard[1]));
         let request = Request { tenant: self.plan.ids[tenant], now: job.arrived, first, second };
         let route = self.policy.route(&request);
         let target = self.target(route, shard);
@@ -164,17 +167,18 @@ impl Router {
         if job.arrived < self.plan.start {
             return;
         }
-        let any = |test: fn(&Backend) -> bool| u64::from(shard.iter().any(|worker| test(&self.backends[*worker])));
+        let (first, second) = (&self.backends[shard[0]], &self.backends[shard[1]]);
+        let any = |test: &dyn Fn(&Backend) -> bool| u64::from(test(first) || test(second));
         let outcomes = &mut self.by_tenant[job.tenant];
         outcomes.arrived += 1;
         if admitted {
             outcomes.admitted += 1;
         } else if route == Route::Reject {
-            outcomes.shed += any(|backend| backend.up);
-            outcomes.shed_while_idle += any(|backend| backend.up && backend.in_flight == 0);
-            outcomes.crowded_out += any(Backend::is_dominated_by_a_new_tenant);
+            outcomes.shed += any(&|backend| backend.up);
+            outcomes.shed_while_idle += any(&|backend| backend.up && backend.in_flight == 0);
+            outcomes.crowded_out += any(&|backend| backend.is_dominated_by_a_new_tenant(self.system.count));
         } else {
-            outcomes.misrouted += any(|backend| backend.up);
+            outcomes.misrouted += any(&|backend| backend.up);
         }
     }
 

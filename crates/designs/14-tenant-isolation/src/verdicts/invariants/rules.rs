@@ -16,13 +16,13 @@ use sim::{Stream, Time, secs};
 const FLOOD_JUDGED: Time = secs(2);
 /// So is an overload, but for longer, because a few slow requests can make a long queue time out for a second or two.
 pub(super) const OVERLOAD_JUDGED: Time = secs(5);
-/// A flooding tenant gets no service if nothing is admitted for this long.
-const MAX_BLOCK: Time = secs(1_800);
+/// The task lets a flooding tenant go unserved for this long.
+const MAX_BLOCK: Time = secs(60);
 /// That must also cover this many calls, which random shedding doesn't reject in a row.
 const MIN_BLOCKED_CALLS: usize = 200;
 const IMPORT_WINDOW: Time = secs(10);
 /// The longest first flood after which a token bucket has only [`GRACE_PERIOD`] to refill.
-const SHORT_FLOOD: Time = secs(60);
+pub(super) const SHORT_FLOOD: Time = secs(60);
 const GRACE_PERIOD: Time = secs(10);
 /// The ordinary requests that show whether a tenant is served again.
 const ORDINARY_REQUESTS: usize = 100;
