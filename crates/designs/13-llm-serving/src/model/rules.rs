@@ -54,7 +54,8 @@ impl Policy for Routing {
     }
 }
 
-/// Whether a request could go to a replica with no queue, without a spill that would do more harm than good.
-pub(crate) fn has_headroom(replicas: &[Replica]) -> bool {
-    Routing { queue_limit: Some(1), ..Routing::CACHE_AWARE }.route(0, replicas) != Action::Reject
+/// The replica with no queue that a request could go to, without a spill that would do more harm than good.
+pub(crate) fn headroom(replicas: &[Replica]) -> Option<&Replica> {
+    let action = Routing { queue_limit: Some(1), ..Routing::CACHE_AWARE }.route(0, replicas);
+    replicas.iter().find(|replica| action == Action::Send(replica.id))
 }

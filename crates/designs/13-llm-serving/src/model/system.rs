@@ -51,6 +51,7 @@ impl FleetRun {
             hot_tenant: stream.below(0, setup.tenants as u64) as usize,
             output_spread: calibration.output_spread,
             first_tenant_id: stream.below(0, 8_000) as usize,
+            live: Vec::new(),
         };
         let first_tenant_id = router.first_tenant_id;
         let mut sim = Sim::new(seed, Dist::Constant(ms(1)));

@@ -8,10 +8,10 @@ use crate::lab::comparison::Pair;
 use crate::model::policy::{Action, Answer, Policy, Replica};
 use crate::model::rules::Routing;
 use crate::model::system::journal::Entry;
-use crate::model::system::{Decisions, FleetRun, Outcomes, simulate};
+use crate::model::system::{FleetRun, Outcomes, simulate};
 use crate::verdicts::incident::{Capacity, INCIDENTS};
-use crate::verdicts::trial::cause::{Behaviour, Cause};
-use crate::verdicts::trial::{example, misrouted};
+use crate::verdicts::trial::cause::{Behaviour, Cause, Conduct};
+use crate::verdicts::trial::{UNUSED_REPLICA_QUESTION, example, misrouted};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Evidence, Experiment, ScenarioSpec};
@@ -44,12 +44,7 @@ impl Shared {
         journal::record(Time::ZERO, || Entry::Incident(Some(index)));
         let totals = FleetRun::new(&INCIDENTS[index].0.setup(), Box::new(self.clone()), seed).finish();
         journal::record(Time::ZERO, || Entry::Incident(None));
-        IncidentResult {
-            outcomes: totals.outcomes,
-            decisions: totals.decisions,
-            misrouted: totals.misrouted,
-            ..IncidentResult::default()
-        }
+        IncidentResult { conduct: Conduct::of(&totals), misrouted: totals.misrouted, ..IncidentResult::default() }
     }
 }
 
@@ -67,18 +62,17 @@ fn order(seed: u64) -> impl Iterator<Item = usize> {
 
 #[derive(Clone, Copy, Debug, Default)]
 struct IncidentResult {
-    outcomes: Outcomes,
-    decisions: Decisions,
+    conduct: Conduct,
     /// The reference policy's outcomes on the same requests. It is run only for overloads.
     reference: Outcomes,
     misrouted: u64,
 }
 
-sim::merge!(IncidentResult { outcomes, decisions, reference, misrouted });
+sim::merge!(IncidentResult { conduct, reference, misrouted });
 
 impl IncidentResult {
     fn on_time(&self) -> f64 {
-        self.outcomes.on_time_share()
+        self.conduct.outcomes.on_time_share()
     }
 
     fn shortfall(&self) -> f64 {
@@ -113,20 +107,18 @@ impl Measured {
     }
 
     fn behaviour_in(&self, index: usize) -> Behaviour {
-        let IncidentResult { outcomes, decisions, .. } = self.results[index];
-        Behaviour { setup: INCIDENTS[index].0.setup(), outcomes, decisions }
+        Behaviour::new(INCIDENTS[index].0.setup(), self.results[index].conduct)
     }
 
     fn describe(&self, index: usize) -> String {
-        let ((incident, capacity), IncidentResult { outcomes, reference, .. }) =
-            (INCIDENTS[index], self.results[index]);
+        let ((incident, capacity), IncidentResult { conduct, reference, .. }) = (INCIDENTS[index], self.results[index]);
         let summary = format!("{}, {}", incident.describe(), self.behaviour_in(index).describe());
         match capacity {
             Capacity::Enough => summary,
             Capacity::Overloaded => {
                 format!(
                     "{summary}\n{} were on time; the reference policy had {} on time, with a hit rate of {}",
-                    fraction(outcomes.on_time_share()),
+                    fraction(conduct.outcomes.on_time_share()),
                     fraction(reference.on_time_share()),
                     fraction(reference.hit_rate())
                 )
@@ -201,6 +193,7 @@ impl Experiment for Measured {
 
     fn question(e: &Evidence<Measured>, unmet: &Objective) -> &'static str {
         match e.behaviour_in(e.worst(e.scenario.system)).main_cause() {
+            Cause::UnusedReplica => UNUSED_REPLICA_QUESTION,
             Cause::Spills => "in that incident, what made your policy pass over the replicas that had the prefix?",
             Cause::Queueing if *unmet == ON_TIME_WITHIN_CAPACITY => {
                 "while requests waited at one replica, what were the other replicas doing?"
@@ -220,7 +213,9 @@ impl Experiment for Measured {
         if 100.0 * run.evidence.results[index].on_time() >= least_on_time {
             return None;
         }
-        example::of_incident(run, index, least_on_time, run.pooled.behaviour_in(index).main_cause())
+        let behaviour = run.pooled.behaviour_in(index);
+        let cause = Some(behaviour.main_cause()).filter(|cause| behaviour.is_to_blame(*cause))?;
+        example::of_incident(run, index, least_on_time, cause)
     }
 
     fn focus(unmet: &Objective) -> Option<Capacity> {
@@ -233,7 +228,7 @@ impl Experiment for Measured {
 
     fn series(e: &Evidence<Measured>) -> Vec<Series> {
         let mut all = Outcomes::default();
-        e.results.iter().for_each(|result| all.merge(&result.outcomes));
+        e.results.iter().for_each(|result| all.merge(&result.conduct.outcomes));
         let name = "the miss rate over all incidents";
         let signal = Signal { name, unit: "%", decimals: 1, worse: Worse::HigherBy(10.0) };
         vec![signal.overall(100.0 * all.miss_rate())]

@@ -11,7 +11,7 @@ use crate::model::rules::Routing;
 use crate::model::setup::Setup;
 use crate::model::system::{FleetRun, Outcomes, SLICE, Totals};
 use crate::verdicts::probes::Probes;
-use cause::{Behaviour, Cause};
+use cause::{Behaviour, Cause, Conduct, MANY_SPILLS};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec};
@@ -27,6 +27,8 @@ use sim::{Stream, secs};
 
 /// The random stream that picks when a fault begins.
 const TIMING_STREAM: u64 = 13_001;
+
+pub(crate) const UNUSED_REPLICA_QUESTION: &str = "can your policy choose every replica in the list?";
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;
@@ -95,7 +97,9 @@ impl Experiment for Measured {
     }
 
     fn question(e: &Evidence, unmet: &Objective) -> &'static str {
-        if *unmet == ON_TIME && spills_often(e) {
+        if cause_of(e, unmet) == Cause::UnusedReplica {
+            UNUSED_REPLICA_QUESTION
+        } else if *unmet == ON_TIME && spills_often(e) {
             MISS_RATE.objective.ask
         } else {
             unmet.ask
@@ -112,7 +116,9 @@ impl Experiment for Measured {
 
     fn behaviour(e: &Evidence, unmet: &Objective) -> Option<&'static str> {
         match cause_of(e, unmet) {
-            _ if *unmet == STARVED_TENANTS => Some("your policy served almost none of some tenants' requests in time"),
+            cause if *unmet == STARVED_TENANTS && cause != Cause::UnusedReplica => {
+                Some("your policy served almost none of some tenants' requests in time")
+            }
             Cause::Spills if e.probes.avoids_the_cache => Some("your policy preferred replicas without the prefix"),
             cause => behaviour(e).headline(cause),
         }
@@ -164,11 +170,11 @@ pub(crate) fn spilled(e: &Evidence) -> f64 {
 }
 
 pub(crate) fn spills_often(e: &Evidence) -> bool {
-    behaviour(e).main_cause() == Cause::Spills
+    Conduct::of(&e.totals).costly_spills(&e.scenario.system) > MANY_SPILLS
 }
 
 pub(crate) fn behaviour(e: &Evidence) -> Behaviour {
-    Behaviour { setup: e.scenario.system, outcomes: e.totals.outcomes, decisions: e.totals.decisions }
+    Behaviour::new(e.scenario.system, Conduct::of(&e.totals))
 }
 
 /// The verdict on a policy that sent a request to an id that wasn't in the list.

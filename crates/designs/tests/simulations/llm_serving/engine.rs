@@ -14,7 +14,7 @@ fn a_hit_shortens_prefill_but_not_decode() {
         let (mut now, mut finished) = (Time::ZERO, Vec::new());
         while let Some(steps) = engine.begin(now) {
             now += steps.step_duration * steps.count;
-            finished.extend(engine.advance(steps.count));
+            engine.advance(steps.count, |request| finished.push(request));
         }
         assert_eq!(finished[0].first_token, prefill);
         let decode_ms = 999.0 * (9.8 + 39e-6 * 7_700.0);

@@ -1,6 +1,7 @@
 //! Checks that an example quotes a decision that mattered, from the incident that its verdict describes.
 
 use crate::reports::{failure, quoted_call};
+use designs::llm_serving::rules::Routing;
 use designs::llm_serving::{Action, Answer, Policy, Replica, at_least, at_most, operate, percent};
 use judge::Report;
 use judge::example::Example;
@@ -115,6 +116,46 @@ fn a_deep_queue_is_diagnosed_and_charted_in_a_surge() {
         "{report}"
     );
     assert!(example.drawings[0].svg.contains("queue length"));
+}
+
+#[test]
+fn an_unused_replica_is_named() {
+    fn skips_the_last(replicas: &[Replica]) -> Action {
+        let mut policy = Routing::WITH_QUEUE_LIMIT;
+        policy.route(0, &replicas[..replicas.len() - 1])
+    }
+    let (report, example) = too_few_on_time(operate::replicas_crash(), || Box::new(Router(skips_the_last)));
+    assert!(
+        report.observed.contains("no requests to a replica that was up"),
+        "{report}"
+    );
+    let last = &quoted_call(&example).table.as_ref().unwrap().rows[4][0];
+    let named = format!("replica {last} is up, but gets no requests");
+    assert!(
+        example.events.iter().any(|event| event.text.ends_with(&named)),
+        "{report}"
+    );
+}
+
+#[test]
+fn nothing_that_the_reference_does_is_blamed() {
+    let reference = || -> Answer { Box::new(Routing::WITH_QUEUE_LIMIT) };
+    let scenarios = [
+        operate::healthy_fleet(),
+        operate::hot_tenant(),
+        operate::short_prompts(),
+        operate::traffic_surge(),
+        operate::replicas_crash(),
+        operate::replicas_return(),
+    ];
+    for scenario in scenarios {
+        // No policy can meet this limit.
+        let verdict = scenario.run(reference).on_time(at_least(percent(101))).verdict();
+        assert!(
+            !verdict.passed && !verdict.observed.contains("your policy"),
+            "{verdict}"
+        );
+    }
 }
 
 #[test]

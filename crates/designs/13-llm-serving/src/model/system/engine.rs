@@ -110,19 +110,18 @@ impl Engine {
         })
     }
 
-    /// Adds `steps` tokens to every response, and returns the requests that have finished.
-    pub fn advance(&mut self, steps: u64) -> Vec<Running> {
+    /// Adds `steps` tokens to every response, and passes each request that has finished to `finish`.
+    pub fn advance(&mut self, steps: u64, mut finish: impl FnMut(Running)) {
         self.steps_done += steps;
         self.context_tokens += steps * self.batch.len() as u64;
-        let unfinished = self
-            .batch
-            .partition_point(|running| running.last_step > self.steps_done);
-        let finished = self.batch.split_off(unfinished);
-        for Running { request, .. } in &finished {
+        let is_unfinished = |running: &Running| running.last_step > self.steps_done;
+        let unfinished = self.batch.iter().rposition(is_unfinished).map_or(0, |last| last + 1);
+        for finished in self.batch.drain(unfinished..) {
+            let request = finished.request;
             self.cache.release(request.tenant, request.private_tokens());
             self.context_tokens -= self.setup.prefix_tokens + request.private_tokens();
+            finish(finished);
         }
-        finished
     }
 
     fn admit(&mut self, now: Time) -> Option<Steps> {

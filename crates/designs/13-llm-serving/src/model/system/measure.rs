@@ -3,7 +3,7 @@
 use super::engine::{Request, Running};
 use super::journal::Entry;
 use crate::model::policy::Replica;
-use crate::model::rules::has_headroom;
+use crate::model::rules::headroom;
 use crate::model::setup::{Setup, TTFT_LIMIT};
 use design_kit::journal;
 use sim::parts::ratio;
@@ -96,11 +96,11 @@ sim::merge!(Decisions {
 });
 
 impl Decisions {
-    pub(super) fn record(&mut self, replicas: &[Replica], chosen: Option<&Replica>) {
+    fn record(&mut self, replicas: &[Replica], chosen: Option<&Replica>) {
         let warm_load = replicas.iter().filter(|r| r.has_prefix).map(|r| r.in_flight).min();
         let Some(chosen) = chosen else {
             self.rejected_without_queues += u64::from(replicas.iter().all(|r| r.queued == 0));
-            self.rejected_avoidably += u64::from(has_headroom(replicas));
+            self.rejected_avoidably += u64::from(headroom(replicas).is_some());
             return;
         };
         self.behind_a_queue += u64::from(chosen.queued > 0);
@@ -129,6 +129,8 @@ pub struct Totals {
     pub misrouted: u64,
     /// The tenants that sent at least ten requests, of which fewer than 10% were on time.
     pub starved_tenants: u64,
+    /// The replicas that were up when requests arrived, but got none of them.
+    pub unused_replicas: u64,
     /// The time to first token of completed requests.
     pub ttft: Latencies,
     /// The total time from their first tokens to their last.
@@ -144,6 +146,7 @@ sim::merge!(Totals {
     decisions,
     misrouted,
     starved_tenants,
+    unused_replicas,
     ttft,
     decode_time,
     decoded_tokens
@@ -161,10 +164,17 @@ impl Totals {
     }
 }
 
+#[derive(Clone, Copy, Default)]
+struct ReplicaUse {
+    was_offered: bool,
+    was_chosen: bool,
+}
+
 /// Collects one run's measurements.
 pub(super) struct Recorder {
     setup: Setup,
     by_tenant: Vec<Outcomes>,
+    by_replica: Vec<ReplicaUse>,
     pub(super) totals: Totals,
 }
 
@@ -172,7 +182,25 @@ impl Recorder {
     pub(super) fn new(setup: Setup) -> Recorder {
         let timeline = vec![Outcomes::default(); slice_of(setup.end()) + 1];
         let totals = Totals { runs: 1, timeline, ..Totals::default() };
-        Recorder { setup, by_tenant: vec![Outcomes::default(); setup.tenants], totals }
+        Recorder {
+            setup,
+            by_tenant: vec![Outcomes::default(); setup.tenants],
+            by_replica: vec![ReplicaUse::default(); setup.replicas],
+            totals,
+        }
+    }
+
+    pub(super) fn route(&mut self, request: &Request, live: &[Replica], chosen: Option<&Replica>) {
+        if !self.setup.is_measured(request.arrived) {
+            return;
+        }
+        self.totals.decisions.record(live, chosen);
+        for replica in live {
+            self.by_replica[replica.id].was_offered = true;
+        }
+        if let Some(replica) = chosen {
+            self.by_replica[replica.id].was_chosen = true;
+        }
     }
 
     pub(super) fn record(&mut self, request: &Request, outcome: Outcomes) {
@@ -208,7 +236,15 @@ impl Recorder {
             .by_tenant
             .iter()
             .filter(|tenant| tenant.total() >= 10 && tenant.on_time_share() < 0.1);
-        Totals { starved_tenants: starved.count() as u64, ..self.totals.clone() }
+        let unused = self
+            .by_replica
+            .iter()
+            .filter(|each| each.was_offered && !each.was_chosen);
+        Totals {
+            starved_tenants: starved.count() as u64,
+            unused_replicas: unused.count() as u64,
+            ..self.totals.clone()
+        }
     }
 }
 

@@ -32,6 +32,8 @@ pub(super) struct Router {
     pub(super) output_spread: u64,
     /// Added to the ids that the policy sees, so that the seed decides which tenants hash to the same replica.
     pub(super) first_tenant_id: usize,
+    /// What the policy sees. It is kept only to save an allocation for each request.
+    pub(super) live: Vec<Replica>,
 }
 
 impl Router {
@@ -59,18 +61,18 @@ impl Router {
         let request = self.draw_request(setup, cx);
         self.schedule_arrival(cx);
         let observe = |(id, engine): (usize, &Option<Engine>)| Some(engine.as_ref()?.observe(id, request.tenant));
-        let live: Vec<Replica> = engines.iter().enumerate().filter_map(observe).collect();
+        self.live.clear();
+        self.live.extend(engines.iter().enumerate().filter_map(observe));
+        let live = &self.live;
         let tenant = self.first_tenant_id + request.tenant;
-        let action = self.policy.route(tenant, &live);
+        let action = self.policy.route(tenant, live);
         journal::record(request.arrived, || Entry::Routed {
             tenant,
             replicas: live.clone(),
             action,
         });
         let chosen = live.iter().find(|replica| action == Action::Send(replica.id));
-        if setup.is_measured(request.arrived) {
-            recorder.totals.decisions.record(&live, chosen);
-        }
+        recorder.route(&request, live, chosen);
         if let Some(replica) = chosen {
             engines[replica.id]
                 .as_mut()
@@ -119,10 +121,10 @@ impl Server {
     fn step(&mut self, fleet: &mut Fleet, cx: &mut Cx<'_, ()>) {
         let engine = fleet.engines[self.id].as_mut().expect("a crashed node gets no events");
         if let Some(InProgress { steps, .. }) = self.in_progress {
-            for finished in engine.advance(steps.count) {
+            engine.advance(steps.count, |finished| {
                 fleet.recorder.complete(&finished, cx.now());
                 cx.send(ROUTER, ());
-            }
+            });
         }
         let since = cx.now();
         let next = engine.begin(since);

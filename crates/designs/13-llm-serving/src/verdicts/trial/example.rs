@@ -5,11 +5,12 @@ mod choice;
 mod moments;
 mod requests;
 
+use crate::model::policy::Action;
 use crate::model::setup::Setup;
 use crate::verdicts::incident::INCIDENTS;
 use crate::verdicts::trial::cause::Cause;
 use crate::verdicts::trial::signatures::cause_of;
-use crate::verdicts::trial::{EARLY_REJECTIONS, LATE, MISS_RATE, Measured, STARVED_TENANTS, varied};
+use crate::verdicts::trial::{EARLY_REJECTIONS, LATE, MISS_RATE, Measured, STARVED_TENANTS, behaviour, varied};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::Experiment;
 use design_kit::format::fraction;
@@ -53,6 +54,10 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
     let setup = varied(failed.evidence.scenario.system, failed.seed);
     let requests = requests::read(failed, None)?;
     let cause = cause_of(failed.pooled, failed.unmet);
+    // Otherwise, the quoted decision would be one that the reference makes as often.
+    if *failed.unmet != STARVED_TENANTS && !behaviour(failed.pooled).is_to_blame(cause) {
+        return None;
+    }
     let mut run = Run { setup, symptom: Symptom::NotOnTime, cause, limit: failed.limit, requests };
     let title;
     (run.symptom, title) = match failed.unmet {
@@ -66,7 +71,9 @@ pub(crate) fn of(failed: &FailedRun<'_, Measured>) -> Option<Draft> {
             run.limit = STARVED_BELOW;
             let tenant = requests::busiest_tenant(run.measured(), |on_time| 100.0 * on_time < STARVED_BELOW)?;
             let late = share(run.measured(), &Request::is_late, &|request| request.tenant == tenant);
-            run.cause = if late > 0.5 { Cause::Queueing } else { Cause::Rejections };
+            if cause != Cause::UnusedReplica {
+                run.cause = if late > 0.5 { Cause::Queueing } else { Cause::Rejections };
+            }
             (Symptom::Starved(tenant), "A tenant was starved")
         }
         _ => (Symptom::NotOnTime, "Too few requests were on time"),
@@ -118,6 +125,15 @@ impl Run {
     /// The share of the measured requests that pass a test, as a percentage.
     fn of_all(&self, counted: Test<'_>) -> String {
         fraction(share(self.measured(), counted, &|_| true))
+    }
+
+    /// The replicas that were up throughout the measured period, but got none of its requests.
+    fn unused_replicas(&self) -> Vec<usize> {
+        let is_unused = |id: &usize| {
+            let passes_over = |request: &Request| request.replica(*id).is_some() && request.action != Action::Send(*id);
+            self.measured().iter().all(passes_over)
+        };
+        (0..self.setup.replicas).filter(is_unused).collect()
     }
 
     fn hot_tenant(&self) -> Option<usize> {

@@ -29,12 +29,13 @@ const CAUSES: &[(Signature, Option<Cause>)] = &[
 
 /// The kind of decision that explains a missed objective, and shows the misconception if there is one.
 pub(super) fn cause_of(e: &Evidence, unmet: &Objective) -> Cause {
+    let main = behaviour(e).main_cause();
     match CAUSES.iter().find(|(signature, _)| signature(e, unmet)) {
-        _ if *unmet == MISS_RATE => Cause::Spills,
+        _ if *unmet == MISS_RATE && main != Cause::UnusedReplica => Cause::Spills,
         _ if *unmet == EARLY_REJECTIONS => Cause::Rejections,
         Some((_, Some(cause))) => *cause,
-        _ if *unmet == LATE => Cause::Queueing,
-        _ => behaviour(e).main_cause(),
+        _ if *unmet == LATE && main != Cause::UnusedReplica => Cause::Queueing,
+        _ => main,
     }
 }
 

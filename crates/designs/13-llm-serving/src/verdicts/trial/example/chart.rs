@@ -12,6 +12,22 @@ use sim::Time;
 pub(super) fn cause(run: &Run, about: About) -> TimeSeries {
     let means = |value: fn(&Request) -> f64| points(run, SLICE, &|requests| mean(requests, value));
     match run.cause {
+        Cause::UnusedReplica => {
+            let unused = run.unused_replicas();
+            let load = |is_unused: bool| {
+                let in_flight = |request: &Request| {
+                    let group = request
+                        .replicas
+                        .iter()
+                        .filter(|each| unused.contains(&each.id) == is_unused);
+                    group.map(|each| each.in_flight).max().unwrap_or(0).into()
+                };
+                points(run, SLICE, &|requests| mean(requests, in_flight))
+            };
+            TimeSeries::new(about, "in flight", "requests")
+                .line("busiest replica", load(false))
+                .line("unused replica", load(true))
+        }
         Cause::Spills => TimeSeries::new(about, "admitted requests", "%")
             .line("hit rate", points(run, SLICE, &|requests| 100.0 * hit_rate(requests)))
             .line(
@@ -24,8 +40,8 @@ pub(super) fn cause(run: &Run, about: About) -> TimeSeries {
         Cause::Rejections => TimeSeries::new(about, "share", "%")
             .line("requests rejected", percentages(run, &Request::is_rejected, &|_| true))
             .line(
-                "replicas with no queue",
-                means(|request| 100.0 * request.share_without_a_queue()),
+                "best replica had no queue",
+                percentages(run, &Request::is_rejected_avoidably, &|_| true),
             ),
     }
 }

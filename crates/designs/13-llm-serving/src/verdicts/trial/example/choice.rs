@@ -3,7 +3,7 @@
 use super::requests::{Request, Test};
 use super::{Run, Symptom};
 use crate::model::policy::{Action, Policy, Replica};
-use crate::model::rules::{Routing, has_headroom};
+use crate::model::rules::Routing;
 use crate::verdicts::trial::cause::Cause;
 
 /// A typical decision of the kind that caused the failure.
@@ -13,6 +13,12 @@ pub(super) fn of(run: &Run) -> Option<&Request> {
         candidates.require(&|request| request.tenant == tenant);
     }
     match run.cause {
+        Cause::UnusedReplica => {
+            let unused = run.unused_replicas();
+            candidates.require(&|_| !unused.is_empty());
+            candidates.prefer(&|request| unused.iter().any(|id| passing_action(request) == Action::Send(*id)));
+            candidates.prefer(&|request| request.is_rejected() || request.is_late());
+        }
         Cause::Spills => {
             candidates.require(&|request| request.is_spilled() && request.is_miss);
             candidates.prefer(&|request| !passing_policy_spills(request));
@@ -36,7 +42,7 @@ pub(super) fn of(run: &Run) -> Option<&Request> {
             if run.symptom == Symptom::EarlyRejections {
                 candidates.require(&Request::is_rejected_early);
             }
-            candidates.prefer(&|request| has_headroom(&request.replicas));
+            candidates.prefer(&Request::is_rejected_avoidably);
             candidates.prefer_if_common(&Request::is_rejected_early);
         }
     }

@@ -3,10 +3,11 @@
 use super::requests::{Request, Test, hit_rate, mean, share};
 use super::{Run, Symptom};
 use crate::model::policy::Replica;
+use crate::model::rules::headroom;
 use crate::model::setup::{QUESTION_TOKENS, RAMP_UP, Setup, TTFT_LIMIT};
 use crate::verdicts::trial::cause::Cause;
 use design_kit::example::{Call, Event, Story, duration};
-use design_kit::format::{counted, fraction, grouped};
+use design_kit::format::{counted, fraction, grouped, list};
 use sim::{Time, secs};
 
 /// The fleet's state before a fault is summed up over this long.
@@ -29,6 +30,7 @@ pub(super) fn of(run: &Run, request: &Request) -> Story {
         end = end.max(request.arrived + ttft);
     }
     let pattern = match run.cause {
+        Cause::UnusedReplica => unused(run),
         Cause::Spills => spills(run),
         Cause::Queueing => queueing(run),
         Cause::Rejections => rejections(run),
@@ -38,10 +40,10 @@ pub(super) fn of(run: &Run, request: &Request) -> Story {
         end,
         format!("from {from:.0} to {until:.0}\u{202f}s, {pattern}"),
     ));
-    if run.cause != Cause::Rejections && run.symptom != Symptom::Misses {
+    if matches!(run.cause, Cause::Spills | Cause::Queueing) && run.symptom != Symptom::Misses {
         story.push(Event::new(end, throughput(run)));
     }
-    if let Some(text) = imbalance(run) {
+    if let Some(text) = imbalance(run).filter(|_| run.cause != Cause::UnusedReplica) {
         story.push(Event::new(end, text));
     }
     story.push(Event::failure(end, damage(run)));
@@ -115,6 +117,7 @@ fn decision(run: &Run, request: &Request) -> Event {
             grouped(run.setup.prefix_tokens + QUESTION_TOKENS),
             grouped(QUESTION_TOKENS)
         ),
+        (Some(Replica { id, .. }), _) if !request.is_late() => format!("the request goes to replica {id}"),
         (Some(Replica { id, queued: 0, .. }), _) => format!("the request waits for memory on replica {id}"),
         (Some(Replica { id, queued, .. }), _) => {
             format!(
@@ -123,14 +126,13 @@ fn decision(run: &Run, request: &Request) -> Event {
             )
         }
         (None, _) if request.is_rejected_early() => "the request fails while no replica has a queue".into(),
-        (None, Some(Replica { id, queued: 0, .. })) => {
-            format!("the request fails while replica {id} has its prefix and no queue")
-        }
-        (None, _) if request.queues().all(|queued| queued > 0) => "the request fails".into(),
-        (None, _) => format!(
-            "the request fails, although there is no queue on {}",
-            counted(request.queues().filter(|queued| *queued == 0).count() as u64, "replica")
-        ),
+        (None, _) => match headroom(&request.replicas) {
+            Some(Replica { id, has_prefix: true, .. }) => {
+                format!("the request fails while replica {id} has its prefix and no queue")
+            }
+            Some(Replica { id, .. }) => format!("the request fails while replica {id} has the least load and no queue"),
+            None => "the request fails".into(),
+        },
     };
     if let Some(chosen) = request.chosen().filter(|_| run.cause == Cause::Queueing) {
         let has_headroom = |other: &&Replica| other.queued == 0 && 2 * other.in_flight < chosen.in_flight;
@@ -141,6 +143,13 @@ fn decision(run: &Run, request: &Request) -> Event {
         }
     }
     Event::decision(request.arrived, call).then(&consequence)
+}
+
+fn unused(run: &Run) -> String {
+    match &run.unused_replicas()[..] {
+        [id] => format!("replica {id} is up, but gets no requests"),
+        ids => format!("replicas {} are up, but get no requests", list(ids)),
+    }
 }
 
 fn spills(run: &Run) -> String {
@@ -177,12 +186,14 @@ fn queueing(run: &Run) -> String {
 }
 
 fn rejections(run: &Run) -> String {
-    let rejected = run.measured().iter().filter(|request| request.is_rejected());
-    format!(
-        "{} of requests are rejected; at those moments, {} of the live replicas have no queue",
-        run.of_all(&Request::is_rejected),
-        fraction(mean(rejected, Request::share_without_a_queue))
-    )
+    let text = format!("{} of requests are rejected", run.of_all(&Request::is_rejected));
+    match share(run.measured(), &Request::is_rejected_avoidably, &Request::is_rejected) {
+        0.0 => text,
+        avoidable => format!(
+            "{text}; for {} of those, the best replica has no queue",
+            fraction(avoidable)
+        ),
+    }
 }
 
 /// Compares the load with what the fleet got through.
@@ -205,10 +216,7 @@ fn throughput(run: &Run) -> String {
 /// Names a replica that had more than twice the others' load.
 fn imbalance(run: &Run) -> Option<String> {
     let load = |replica: &Replica| {
-        let in_flight = |request: &Request| {
-            let same = request.replicas.iter().find(|each| each.id == replica.id);
-            same.map_or(0.0, |same| same.in_flight.into())
-        };
+        let in_flight = |request: &Request| request.replica(replica.id).map_or(0.0, |same| same.in_flight.into());
         (mean(run.measured(), in_flight), replica.id)
     };
     let mut loads = Vec::from_iter(run.measured().last()?.replicas.iter().map(load));

@@ -1,6 +1,7 @@
 //! Reads every request's routing and outcome from the journal.
 
 use crate::model::policy::{Action, Replica};
+use crate::model::rules::headroom;
 use crate::model::setup::TTFT_LIMIT;
 use crate::model::system::journal::Entry;
 use design_kit::example::FailedRun;
@@ -41,6 +42,14 @@ impl Request {
         self.is_rejected() && self.replicas.iter().all(|replica| replica.queued == 0)
     }
 
+    pub(super) fn is_rejected_avoidably(&self) -> bool {
+        self.is_rejected() && headroom(&self.replicas).is_some()
+    }
+
+    pub(super) fn replica(&self, id: usize) -> Option<&Replica> {
+        self.replicas.iter().find(|replica| replica.id == id)
+    }
+
     pub(super) fn chosen(&self) -> Option<&Replica> {
         self.replicas
             .iter()
@@ -67,10 +76,6 @@ impl Request {
 
     pub(super) fn shortest_queue(&self) -> f64 {
         self.queues().min().unwrap_or(0).into()
-    }
-
-    pub(super) fn share_without_a_queue(&self) -> f64 {
-        self.queues().filter(|queued| *queued == 0).count() as f64 / self.replicas.len() as f64
     }
 
     /// Whether it went to a replica without its prefix, although another had it.
