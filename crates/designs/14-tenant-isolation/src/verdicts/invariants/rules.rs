@@ -84,7 +84,7 @@ fn starved_flood(scene: &Scene) -> Option<Counterexample> {
     Some(scene.tell(Failure {
         title: "A flooding tenant got no service",
         rule: (
-            "a flooding tenant must still get some service, however long its flood lasts",
+            "a flooding tenant must get some service every minute, however long its flood lasts",
             "who would have been harmed if some of those requests had run?",
         ),
         quoted: vec![first, last],

@@ -5,7 +5,7 @@ use super::{Case, DAY, History, Incident, Kind};
 use crate::model::policy::{Request, Route};
 use crate::verdicts::trial::example::story::worker_fields;
 use design_kit::example::{Call, Draft, Event, Story, duration};
-use design_kit::format::counted;
+use design_kit::format::{counted, list};
 use design_kit::invariants::{Counterexample, Violation};
 use figures::number;
 use sim::Time;
@@ -51,14 +51,16 @@ impl Scene {
             days => format!("{days} days"),
         };
         let mut opening = format!("the router ran for {age} without an incident");
+        let mut before = Vec::new();
         if ordinary_requests > 0 {
-            opening += &format!(
-                ", with {} from tenant {tenant}",
+            let record = format!(
+                "{} from tenant {tenant}",
                 counted(ordinary_requests, "ordinary request")
             );
+            opening += &format!(", with {record}");
+            before.push(record);
         }
         story.push(Event::new(self.start, opening).on(ROUTER));
-        let mut observed = incident.summary(tenant);
         if let Some(history) = history {
             let (earlier, length, gap) = (history.summary(tenant), history.incident.duration, history.gap);
             let each = if history.count == 1 { "it" } else { "each" };
@@ -72,7 +74,11 @@ impl Scene {
                     .then(&timing)
                     .on(ROUTER),
             );
-            observed = format!("after {earlier}, {observed}");
+            before.push(earlier);
+        }
+        let mut observed = incident.summary(tenant);
+        if !before.is_empty() {
+            observed = format!("after {}, {observed}", list(before));
         }
         story.push(Event::fault(self.start, incident.opening(tenant)).then("`now` is shown from this point"));
         if at > self.end {
