@@ -35,6 +35,7 @@ fn serves_short_prompts() {
         .run(answer)
         .on_time(at_least(percent(90)))
         .starved_tenants(at_most(0.5))
+        .early_rejections(at_most(percent(2)))
         .assert_passes();
 }
 
@@ -71,6 +72,7 @@ fn keeps_serving_in_a_surge() {
         .on_time(at_least(percent(60)))
         .late(at_most(percent(8)))
         .starved_tenants(at_most(2.0))
+        .early_rejections(at_most(percent(2)))
         .assert_passes();
 }
 
