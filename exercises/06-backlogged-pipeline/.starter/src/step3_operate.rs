@@ -14,6 +14,7 @@
 //! - rarely discard a notification *early*, with 5 minutes or more left.
 //!
 //! Even when faults combine, it must never discard an invoice that has more than a minute left.
+//! Faults recur: the longest test has six outages in a row.
 
 use designs::backlogged_pipeline::{Answer, Next, Observation, Policy, mins, secs};
 

@@ -9,10 +9,13 @@
 //!
 //! - at the daily peak, and when a worker fails;
 //! - when a *poison* tenant crashes every worker that it reaches, even at record load;
-//! - when a few tenants flood their shards. They should still get some service.
+//! - when a few tenants flood their shards. They should still get some service every minute.
 //!
 //! It must also let a tenant import for several minutes while there is spare capacity. Any tenant
-//! can misbehave, for an hour or more, and must be served normally again afterwards.
+//! can misbehave, for an hour or more, and must be served normally again within an hour of stopping.
+//!
+//! In the longest test, a tenant sends 40,000 ordinary requests, then poison, then a five-minute
+//! flood. Incidents of up to 30 hours are tested with a sample of their requests.
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, Time, Worker, ms, secs};
 
