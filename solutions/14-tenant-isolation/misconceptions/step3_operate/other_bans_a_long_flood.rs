@@ -1,6 +1,6 @@
 //! Outside the catalogue: permanently bans a tenant that has flooded for ten minutes.
 //! Rejected by: contains_and_forgives_a_tenant
-//! Must say: after the incident ended
+//! Must say: served none of the tenant's requests
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, TENANT_IDS, Time, secs};
 

@@ -1,6 +1,6 @@
 //! Outside the catalogue: reassigns a stranded tenant once 10,000 of its requests have been served.
 //! Rejected by: contains_and_forgives_a_tenant
-//! Must say: after 20,000 ordinary requests
+//! Must say: after 10,000 ordinary requests
 
 use designs::tenant_isolation::{Answer, Policy, Request, Route, TENANT_IDS};
 
