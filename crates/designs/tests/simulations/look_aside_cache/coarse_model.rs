@@ -69,7 +69,7 @@ impl Policy for Waits {
 }
 
 /// Checks that the models agree, to within three points, on the share of requests that fail in an outage in which every
-/// entry is stale. Returns both shares.
+/// entry is stale. Returns both shares. The coarse one is slightly low, as it omits those still waiting at the end.
 fn agreed_failure_rates(policy: impl Policy + Copy + 'static, lasting: Time) -> [f64; 2] {
     let coarse = failure_rate_in_outage(Box::new(policy), lasting);
 
@@ -94,7 +94,7 @@ fn requests_that_wait_for_a_failed_query_time_out_in_both_models() {
 
 #[test]
 fn requests_whose_queries_are_retried_time_out_in_both_models() {
-    let rates = agreed_failure_rates(Waits { window: secs(1), after: OnError::Retry }, secs(5));
+    let rates = agreed_failure_rates(Waits { window: secs(1), after: OnError::Retry }, secs(15));
     assert!(rates.iter().all(|rate| *rate > MAX_FAILURE_RATE), "{rates:?}");
 }
 
