@@ -8,7 +8,7 @@ use crate::model::policy::{Answer, OnMiss};
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, grouped};
 use design_kit::invariants::{Counterexample, Draw, Fault, Violation, search};
-use shop::{DATABASE, Entry, FULL_INTERVAL, Outcomes, QUERY_TIME, RESERVED_KEYS, Shop, USUAL_INTERVAL, WEB};
+use shop::{DATABASE, Entry, FULL_INTERVAL, Outcomes, QUERY_TIME, RESERVED_KEYS, Request, Shop, USUAL_INTERVAL, WEB};
 use sim::{Stream, Time, ms, secs};
 
 const FAULTS: [Fault<Vec<Incident>>; 3] = [
@@ -154,7 +154,10 @@ fn outage(shop: &mut Shop, incident: Incident, name: &str) -> Option<Failure> {
         if misses == 0 || shop.outcomes.ended >= BATCH {
             shop.outcomes = Outcomes::default();
         }
-        shop.miss((misses.trailing_zeros() as usize).min(KEYS - 1));
+        let request = shop.miss((misses.trailing_zeros() as usize).min(KEYS - 1));
+        if shop.queries() > FLOOD {
+            return Some(retry_storm(shop, request, start, name));
+        }
         shop.wait(interval.min(end - shop.now));
         misses += 1;
         if !incident.is_cold && 2 * shop.outcomes.failed > BATCH {
@@ -168,6 +171,19 @@ fn outage(shop: &mut Shop, incident: Incident, name: &str) -> Option<Failure> {
     }
     let traffic = "nearly every entry is stale by now, so 2,000 requests miss each second";
     failed_requests(shop, Event::new(end, traffic), start, name)
+}
+
+/// Errors take 1 ms and misses are far apart, so only retries can keep this many queries in flight.
+fn retry_storm(shop: &Shop, request: Request, start: Time, name: &str) -> Failure {
+    let mut events = request.events("the query joins those that are still being retried");
+    events.push(Event::failure(shop.now, format!("more than {FLOOD} queries are in flight")).on(DATABASE));
+    let when = duration(shop.now - start);
+    let violation = Violation {
+        observed: format!("{when} into {name}, your policy had more than {FLOOD} queries in flight"),
+        wanted: "the database must not be flooded while it returns errors",
+        ask: "what has changed at the database in the millisecond since it returned an error?",
+    };
+    Failure { title: "The database was flooded", events, violation }
 }
 
 /// Describes the latest requests that missed, in an outage that began at `start`.

@@ -1,7 +1,7 @@
 //! A verdict blames the right cause, and its example shows that beside the effect.
 
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure};
-use designs::look_aside_cache::rules::Coalescing;
+use designs::look_aside_cache::rules::{Coalescing, NoCoalescing};
 use designs::look_aside_cache::{Observation, OnError, OnMiss, Policy, at_least, at_most, operate, percent, secs};
 
 #[test]
@@ -68,4 +68,15 @@ fn a_day_long_outage_quotes_a_miss_that_refreshed_nothing() {
         "{report}"
     );
     assert_shows(&example, &["database"], "have sent no query");
+}
+
+#[test]
+fn a_made_up_outage_stops_once_retries_flood_the_database() {
+    let (report, example) = failure(|| {
+        operate::day_long_outage()
+            .run(|| Box::new(NoCoalescing { after: OnError::Retry }))
+            .assert_passes();
+    });
+    assert!(report.observed.contains("more than 500 queries"), "{report}");
+    assert_shows(&example, &["database"], "still being retried");
 }
