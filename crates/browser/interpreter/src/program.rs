@@ -3,6 +3,7 @@
 use crate::declare::{Declarer, Item, Resolver, Scope};
 use crate::definitions::{Definitions, FunctionId, FunctionKind, Implementation, Origin};
 use crate::error::{Error, Position, Result, invalid};
+use crate::ir::ExprKind;
 use crate::types::Head;
 use crate::{Host, Value, analysis, check, gaps, source, warnings};
 use std::sync::Arc;
@@ -92,6 +93,14 @@ impl Program {
         let mut methods = self.definitions.members_named(name);
         let (id, _) = methods.find(|(_, method)| method.owner == owner && method.kind == FunctionKind::TraitMethod)?;
         Some((Function(id), object.parts().first()?.clone()))
+    }
+
+    /// Whether a method of the program mentions any parameter but `self`.
+    pub(crate) fn uses_arguments(&self, method: Function) -> bool {
+        let function = &self.definitions.functions[method.0];
+        let arguments = 1..function.signature.params.len();
+        let is_argument = |kind: &ExprKind| matches!(kind, ExprKind::Local(local) if arguments.contains(local));
+        function.body().is_none_or(|body| body.expr.count(&is_argument) > 0)
     }
 }
 

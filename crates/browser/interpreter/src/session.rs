@@ -107,17 +107,25 @@ pub struct Object(Rc<Instance>);
 struct Instance {
     runner: Rc<Runner>,
     /// The trait's methods in order, or `None` where the program relies on the default.
-    methods: Vec<Option<Function>>,
+    methods: Vec<Option<Method>>,
     /// `self`, followed by the arguments of the last call.
     args: RefCell<Vec<Value>>,
+}
+
+#[derive(Clone, Copy)]
+struct Method {
+    function: Function,
+    /// Converting an observation can cost more than the call, and a policy often leaves some methods empty.
+    uses_arguments: bool,
 }
 
 impl Object {
     /// The other functions refer to a method by its index in `method_names`.
     pub fn new(runner: Rc<Runner>, boxed: &Value, method_names: &[&str]) -> Object {
-        let found = method_names.iter();
-        let found: Vec<_> = found.map(|name| runner.session.program.method(boxed, name)).collect();
-        let methods = found.iter().map(|method| Some(method.as_ref()?.0)).collect();
+        let program = &runner.session.program;
+        let found = Vec::from_iter(method_names.iter().map(|name| program.method(boxed, name)));
+        let describe = |&(function, _): &_| Method { function, uses_arguments: program.uses_arguments(function) };
+        let methods = found.iter().map(|method| method.as_ref().map(describe)).collect();
         let state = found.into_iter().flatten().next();
         let args = RefCell::new(vec![state.map_or(Value::UNIT, |(_, state)| state)]);
         Object(Rc::new(Instance { runner, methods, args }))
@@ -130,14 +138,17 @@ impl Object {
     }
 
     /// Calls a method, as [`Runner::call`] does, after `store` has overwritten the `count` arguments that follow `self`.
+    /// `store` is skipped if the method ignores them.
     pub fn call(&self, method: usize, count: usize, store: &dyn Fn(&mut [Value])) -> Value {
         let Instance { runner, methods, args } = &*self.0;
-        let function = methods[method].expect("the program defines every required method");
+        let Method { function, uses_arguments } = methods[method].expect("the program defines every required method");
         let mut args = args.borrow_mut();
         if args.len() <= count {
             args.resize(count + 1, Value::UNIT);
         }
-        store(&mut args[1..]);
+        if uses_arguments {
+            store(&mut args[1..]);
+        }
         runner.call(function, &mut args[..=count])
     }
 }
