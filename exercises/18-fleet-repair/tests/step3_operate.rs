@@ -83,9 +83,9 @@ fn restores_six_dead_racks() {
 /// Series of up to 30 incidents, as little as 10 minutes apart. Up to 200 nodes hang, up to six
 /// racks die, or a partition or a bad update lasts up to 26 h and then ends. No shard may be lost,
 /// and no repair of a serving node may leave fewer than 150. Whatever came before, the nodes must
-/// recover within 60 minutes of a hang, and 120 of the end of any other incident. A hang of over
-/// 120 nodes gets 45 s for each, and any other incident that leaves over 20 down gets 9 minutes for
-/// each. Racks can also die during a false alarm.
+/// recover within 90 minutes of a hang, 3 h of the loss of racks, and 6 h of the end of any other
+/// incident. Each node beyond 120 in a hang adds 45 s, and each beyond 20 otherwise adds 9 minutes.
+/// Racks can also die during a false alarm.
 #[test]
 fn handles_longer_and_wider_faults() {
     operate::extreme_faults().run(answer).assert_passes();

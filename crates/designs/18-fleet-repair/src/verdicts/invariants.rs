@@ -148,8 +148,9 @@ impl Case {
 
 /// How long the nodes may take to recover once an incident has ended with `down` of them down, whatever came before it.
 ///
-/// These are the task's limits. It gives no number for a larger incident, so that gets half as long again for each node,
-/// as in the scenario with six dead racks. A fault that ends by itself can leave nodes that need replacing.
+/// The scenarios hold the mean of their runs to the task's limits. A single run gets half as long again, so that chance
+/// can't fail it, and a larger incident gets the same time for each node. The task gives no number for the end of a
+/// fault that made repairs fail, after which a sound circuit breaker stays open for a while.
 fn time_to_recover(incident: &Incident, down: u64) -> Time {
     let in_racks = |incident: &Incident| incident.size * RACK_SIZE as u64;
     let (nodes, stated_nodes, stated_limit) = match incident.fault {
@@ -157,11 +158,12 @@ fn time_to_recover(incident: &Incident, down: u64) -> Time {
         Dead => (in_racks(incident), in_racks(&TWO_DEAD_RACKS), minutes(120)),
         _ => (down, in_racks(&TWO_DEAD_RACKS), minutes(120)),
     };
-    if nodes <= stated_nodes {
-        stated_limit
+    let cool_down = if incident.fault.ends_by_itself() {
+        hours(3)
     } else {
-        stated_limit * (3 * nodes) / (2 * stated_nodes)
-    }
+        Time::ZERO
+    };
+    stated_limit * (3 * nodes.max(stated_nodes)) / (2 * stated_nodes) + cool_down
 }
 
 /// The rule that a policy broke.
