@@ -73,12 +73,19 @@ fn survives_staggered_crashes_and_a_power_cut() {
         .assert_passes();
 }
 
-/// Made-up outages, one after another: brokers fail and come back in any order, up to a day later,
-/// and a leader can be alone in the ISR for that long. The policy must stay safe throughout, and may
-/// delay a safe election or safe writes by at most 30 s.
+/// Made-up outages, one after another: brokers fail and come back in any order, up to a day later.
+/// The policy must stay safe throughout, and may delay a safe election or safe writes by at most
+/// 30 s.
 #[test]
 fn stays_safe_through_repeated_long_outages() {
     operate::repeated_long_outages(answer).assert_passes();
+}
+
+/// A made-up outage, with the same rules: after a power cut, one follower is down for a day, and
+/// then the leader is alone in the ISR for a day.
+#[test]
+fn stays_safe_through_days_without_followers() {
+    operate::days_without_followers(answer).assert_passes();
 }
 
 #[test]

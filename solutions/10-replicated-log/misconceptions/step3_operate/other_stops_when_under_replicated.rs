@@ -1,5 +1,5 @@
 //! Outside the catalogue: stops accepting writes after 360,000 calls with only two replicas.
-//! Rejected by: stays_safe_through_repeated_long_outages
+//! Rejected by: stays_safe_through_days_without_followers
 //! Must say: rejected every write
 
 use designs::replicated_log::{Answer, Elect, Policy, Replica};

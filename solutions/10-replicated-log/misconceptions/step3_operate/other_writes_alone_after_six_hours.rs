@@ -1,5 +1,5 @@
 //! Outside the catalogue: accepts writes on a lone leader after rejecting six hours of them.
-//! Rejected by: stays_safe_through_repeated_long_outages
+//! Rejected by: stays_safe_through_days_without_followers
 //! Must say: accepted writes with only the leader in the ISR
 
 use designs::replicated_log::{Answer, Elect, Policy, Replica};

@@ -24,7 +24,7 @@ struct Case {
     outages: Vec<Outage>,
     first_leader: usize,
     /// How long writes keep arriving once a leader is alone in the ISR. Each rejected write is a call, so drawn cases
-    /// check only the policy's first response, and leave its timers to [`FIXED_OUTAGES`].
+    /// check only the policy's first response, and leave its timers to [`DAYS_WITHOUT_FOLLOWERS`].
     lone_writes_for: Time,
 }
 
@@ -85,7 +85,7 @@ const HOUR: u64 = 3_620;
 ///
 /// A policy has no clock and can only count calls, so a long outage can't skip any. A timer may apply to only one
 /// state, so each state of a long outage lasts an hour or more.
-const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
+const FIXED_OUTAGES: [&[ScheduledFault]; 6] = [
     // One replica crashes just as another flushes, so those two come back with equal logs. The third has more.
     &[
         fault(1, Crashes, 40, 70),
@@ -126,17 +126,18 @@ const FIXED_OUTAGES: [&[ScheduledFault]; 7] = [
         fault(0, LosesPower, 55, 8 * HOUR),
         fault(2, LosesPower, 16 * HOUR, 24 * HOUR),
     ],
-    // After a power cut, one follower is down for a day, and then a new leader is alone for a day. That takes
-    // 8.7 million calls, one for each rejected write.
-    &[
-        fault(0, LosesPower, 35, 40),
-        fault(1, LosesPower, 35, 40),
-        fault(2, LosesPower, 35, 40),
-        fault(0, Crashes, 75, 24 * HOUR),
-        fault(0, Crashes, 24 * HOUR + 60, 48 * HOUR),
-        fault(1, Crashes, 24 * HOUR + 60, 48 * HOUR),
-        fault(2, Crashes, 24 * HOUR + 60, 24 * HOUR + 65),
-    ],
+];
+
+/// After a power cut, one follower is down for a day, and then a new leader is alone for a day. That takes 8.7 million
+/// calls, one for each rejected write, so it is a test of its own, with its own limits on time and work.
+const DAYS_WITHOUT_FOLLOWERS: &[ScheduledFault] = &[
+    fault(0, LosesPower, 35, 40),
+    fault(1, LosesPower, 35, 40),
+    fault(2, LosesPower, 35, 40),
+    fault(0, Crashes, 75, 24 * HOUR),
+    fault(0, Crashes, 24 * HOUR + 60, 48 * HOUR),
+    fault(1, Crashes, 24 * HOUR + 60, 48 * HOUR),
+    fault(2, Crashes, 24 * HOUR + 60, 24 * HOUR + 65),
 ];
 
 /// Draws an [`outage`], which in half of the cases follows one or two others.
@@ -188,11 +189,18 @@ fn run(case: Case, policy: Answer) -> Option<Counterexample> {
     })
 }
 
+fn run_fixed(outage: &[ScheduledFault], policy: Answer) -> Option<Counterexample> {
+    let case = Case { outages: vec![outage.to_vec()], first_leader: 0, lone_writes_for: Time::MAX };
+    run(case, policy)
+}
+
 /// Returns the first rule that the policy breaks, if there is one.
 pub(crate) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
-    let run_fixed = |outage: &[_]| {
-        let case = Case { outages: vec![outage.to_vec()], first_leader: 0, lone_writes_for: Time::MAX };
-        run(case, answer())
-    };
-    search(&FAULTS, |case| run(case, answer())).or_else(|| FIXED_OUTAGES.into_iter().find_map(run_fixed))
+    let fixed = || FIXED_OUTAGES.into_iter().find_map(|outage| run_fixed(outage, answer()));
+    search(&FAULTS, |case| run(case, answer())).or_else(fixed)
+}
+
+/// Like [`first_violation`], for [`DAYS_WITHOUT_FOLLOWERS`].
+pub(crate) fn violation_without_followers(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
+    run_fixed(DAYS_WITHOUT_FOLLOWERS, answer())
 }

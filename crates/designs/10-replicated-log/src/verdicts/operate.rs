@@ -65,6 +65,13 @@ pub fn repeated_long_outages(answer: fn() -> Answer) -> Report {
     Invariants::new(FOLDER, "in made-up outages", invariants::first_violation).run(answer)
 }
 
+/// Takes the policy through a made-up day with one follower down, and then a day with both down.
+#[track_caller]
+pub fn days_without_followers(answer: fn() -> Answer) -> Report {
+    let check = invariants::violation_without_followers;
+    Invariants::new(FOLDER, "in made-up days without followers", check).run(answer)
+}
+
 /// Measures the claim: the records that time out when one broker is slow to come back from a power cut.
 #[track_caller]
 pub fn claim(answer: fn() -> Answer) -> ClaimMeasurement {
