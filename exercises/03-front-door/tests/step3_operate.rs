@@ -117,10 +117,10 @@ fn keeps_serving_as_a_fault_spreads() {
 }
 
 /// Made-up faults: up to three servers fail fast, hang or slow down, for up to 25 hours. Earlier
-/// faults may have affected the same servers, others or all twenty. A server that fails every
-/// request may get 1.5% of them, over the last 2 to 10 minutes of its fault. Within 90 minutes of
-/// recovering, each server must get 2% of a minute's requests. For most of a long fault, healthy
-/// servers are weighed only every 21 s.
+/// faults may have affected the same servers, others or all twenty, as little as two minutes
+/// before. A server that fails every request may get 1.5% of them, over the last 2 to 10 minutes of
+/// its fault. Within 90 minutes of recovering, each server must get 2% of a minute's requests. For
+/// most of a long fault, healthy servers are weighed only every 21 s.
 #[test]
 fn handles_faults_that_last_a_day() {
     operate::day_long_faults().run(answer).assert_passes();

@@ -95,7 +95,7 @@ impl Incident {
     fn of_a_few(draw: &mut Draw) -> Incident {
         let faults = vec![(servers(draw, 1..=MAX_AVOIDED), draw.one_of(&SYMPTOMS[..4]))];
         let lasts = draw.time(MIN_JUDGED..=secs(180), secs(1));
-        Incident { after: draw.time(secs(10)..=secs(180), secs(1)), faults, lasts }
+        Incident { after: draw.time(MINUTE..=secs(180), secs(1)), faults, lasts }
     }
 
     fn servers(&self) -> impl Iterator<Item = (usize, Symptom)> {
