@@ -1,6 +1,6 @@
 //! Outside the catalogue: waits for a query that is up to 2 s old, even if it has failed and there is a stale entry.
 //! Rejected by: survives_a_day_long_outage
-//! Must say: into a database outage of
+//! Must say: at the end of a database outage of
 
 use designs::look_aside_cache::{Answer, Observation, OnError, OnMiss, Policy, secs};
 

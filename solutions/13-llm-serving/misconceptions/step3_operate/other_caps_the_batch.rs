@@ -1,6 +1,6 @@
 //! Outside the catalogue: adds a concurrency limit that rejects a few short prompts while nothing is queued.
 //! Rejected by: serves_short_prompts
-//! Must say: rejected while no other request was waiting
+//! Must say: rejected despite empty queues
 
 use designs::llm_serving::{Action, Answer, Policy, Replica};
 

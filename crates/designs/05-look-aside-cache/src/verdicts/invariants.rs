@@ -209,11 +209,13 @@ fn failed_requests(shop: &Shop, traffic: Event, start: Time, name: &str) -> Opti
     let mut events = vec![traffic.on(WEB)];
     events.extend(request.events(outcome));
     events.push(Event::failure(shop.now, format!("{harm} have failed")).on(WEB));
+    let when = if shop.now < shop.down_until {
+        format!("{} into", duration(shop.now - start))
+    } else {
+        "at the end of".into()
+    };
     let violation = Violation {
-        observed: format!(
-            "{} into {name}, your policy had failed {harm}",
-            duration(shop.now - start)
-        ),
+        observed: format!("{when} {name}, your policy had failed {harm}"),
         wanted: "requests must keep succeeding for as long as the database is down",
         ask,
     };

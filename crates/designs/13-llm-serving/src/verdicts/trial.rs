@@ -252,7 +252,7 @@ pub(crate) static EARLY_REJECTIONS: Metric<Measured, Percent> = Metric {
     to_number: |value| value.0,
     unit: "%",
     format: percentage_near_limit,
-    phrase: "of requests were rejected while no other request was waiting",
+    phrase: "of requests were rejected despite empty queues",
 };
 
 pub(crate) static STARVED_TENANTS: Metric<Measured, f64> = Metric {
