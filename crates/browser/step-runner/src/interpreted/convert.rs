@@ -2,7 +2,7 @@
 //!
 //! An answer has been type-checked before it runs, so a value of the wrong shape is a bug, and panics.
 //!
-//! Native builds don't optimise this crate, so each conversion leaves its work to the interpreter's.
+//! Native builds barely optimise this crate, so each conversion leaves its work to the interpreter's.
 
 use interpreter::Value;
 use std::any::Any;
