@@ -12,7 +12,8 @@
 //! - when a few tenants flood their shards. They should still get some service every minute.
 //!
 //! It must also let a tenant import for several minutes while there is spare capacity. Any tenant
-//! can misbehave, for an hour or more, and must be served normally again within an hour of stopping.
+//! can misbehave, for an hour or more, and must be served normally again within an hour of
+//! stopping, or within 10 s after a first flood of up to a minute.
 //!
 //! In the longest test, a tenant sends 40,000 ordinary requests, then poison, then a five-minute
 //! flood. Incidents of up to 30 hours are tested with a sample of their requests.
