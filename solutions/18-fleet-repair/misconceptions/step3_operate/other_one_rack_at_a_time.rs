@@ -42,6 +42,9 @@ impl Policy for Controller {
             self.unresolved += 1;
             return Action::Reboot;
         }
+        if node.in_state >= minutes(60) {
+            return Action::Reboot;
+        }
         if self.unhealthy > 25 && self.mass_minutes < 180 {
             return Action::Wait;
         }
