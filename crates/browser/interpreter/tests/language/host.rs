@@ -1,7 +1,8 @@
 //! The API between an application and a program.
 
 use crate::support::check;
-use interpreter::{ErrorKind, Host, Limits, Machine, Program, Value};
+use interpreter::{ErrorKind, Host, Limits, Machine, Object, Program, Runner, Session, Value};
+use std::cell::Cell;
 
 const COUNTER: &str = "
     use crate::host::{Action, Answer, Node, Policy};
@@ -43,6 +44,24 @@ fn a_trait_object_keeps_its_state_between_calls_and_after_a_panic() {
             Ok(Value::record(2, [Value::Int(total)]))
         );
         assert_eq!(args[1], nodes);
+    }
+}
+
+#[test]
+fn arguments_are_converted_only_for_a_method_that_uses_them() {
+    for (node, is_used) in [("1", false), ("nodes.len() as u32", true)] {
+        let program = check(&COUNTER.replace("nodes[0].id", node)).unwrap();
+        let runner = Runner::new(Session::new(&program, 1_000_000));
+        let boxed = runner.call(program.function("fn answer() -> Answer").unwrap(), &mut []);
+        let is_converted = Cell::new(false);
+        let action = Object::new(runner, &boxed, &["decide"]).call(0, 1, &|slots| {
+            is_converted.set(true);
+            slots[0] = Value::list(vec![Value::UNIT]);
+        });
+        assert_eq!(
+            (action, is_converted.get()),
+            (Value::record(2, [Value::Int(2)]), is_used)
+        );
     }
 }
 
