@@ -21,7 +21,7 @@ impl Policy for Router {
         if !worker.up || worker.in_flight >= 50 || worker.tenant_in_flight >= 5 {
             return Route::Reject;
         }
-        if self.rejected[tenant] > 200 {
+        if self.rejected[tenant] > 1_000 {
             let full_at = self.full_at[tenant].max(now) + ms(16);
             if full_at > now + secs(1) {
                 return Route::Reject;
