@@ -1,6 +1,6 @@
 //! Outside the catalogue: stops retrying errors in a burst, and doesn't resume when it ends.
 //! Rejected by: handles_late_and_long_faults
-//! Must say: 1 earlier fault
+//! Must say: earlier fault
 
 use designs::retry_storm::{Answer, Failure, Next, Observation, Policy, ms};
 
