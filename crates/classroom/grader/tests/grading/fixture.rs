@@ -215,6 +215,14 @@ impl Class {
     /// Checks the exit code, and returns everything that was printed.
     #[track_caller]
     pub(crate) fn run(&self, command: &mut Command, code: i32) -> String {
+        // `--compile` locks and empties its cache, which would add a warning to any test that is running beside it.
+        let (variable, shared) = SHARED_CACHE;
+        let is_shared = command
+            .get_envs()
+            .any(|(_, value)| value.is_some_and(|value| value == shared));
+        if is_shared && command.get_args().any(|argument| argument == "--compile") {
+            command.env(variable, self.0.path().join("cache"));
+        }
         let output = command.current_dir(self.path("")).output().unwrap();
         let printed = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
         assert_eq!(output.status.code(), Some(code), "{printed}");
