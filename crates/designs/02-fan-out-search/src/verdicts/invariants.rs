@@ -5,8 +5,8 @@
 
 mod story;
 
+use crate::model::policy::Policy;
 use crate::model::system::{Cell, CellRun, Totals};
-use crate::verdicts::operate::Answer;
 use design_kit::invariants::Counterexample;
 use judge::pool;
 use sim::fault::{Fault, FaultKind, FaultTarget, Schedule};
@@ -67,7 +67,7 @@ struct Series {
 }
 
 impl Series {
-    fn new(policy: Answer) -> Series {
+    fn new(policy: Box<dyn Policy>) -> Series {
         let periods = storms().map(|storm| storm.period).chain([afterwards()]);
         let phases = periods.flat_map(|period| [period.start, period.end]).collect();
         let cell = Cell { phases, ..Cell::default() };
@@ -92,7 +92,7 @@ impl Series {
 }
 
 /// Fails a policy that hedges too much in any storm, or doesn't return to normal after the last.
-pub(super) fn first_violation(answer: &dyn Fn() -> Answer) -> Option<Counterexample> {
+pub(super) fn first_violation(answer: &dyn Fn() -> Box<dyn Policy>) -> Option<Counterexample> {
     let mut series = Series::new(answer());
     for storm in storms() {
         let during = series.measure(&storm.period);

@@ -1,10 +1,9 @@
 //! Explains a failure in the series of storms.
 
 use super::{MEASURED, RECOVERY, SLOW, STORM, Series, Storm, afterwards, last_storm, storms};
-use crate::model::policy::{Action, Observation};
+use crate::model::policy::{Action, Observation, Policy};
 use crate::model::system::Totals;
 use crate::model::system::journal::{Entry, Step};
-use crate::verdicts::operate::Answer;
 use crate::verdicts::trial::example::moments::call;
 use design_kit::example::{Draft, Event, Story, duration};
 use design_kit::format::{counted, fraction};
@@ -16,7 +15,7 @@ use std::ops::Range;
 const ROOT: &str = "root";
 const LEAVES: &str = "leaves";
 
-pub(super) fn too_many_hedges(policy: Answer, storm: &Storm, during: &Totals) -> Counterexample {
+pub(super) fn too_many_hedges(policy: Box<dyn Policy>, storm: &Storm, during: &Totals) -> Counterexample {
     let extra = fraction(during.extra());
     let mut story = storms_up_to(storm);
     if let Some(hedge) = Calls::until_end_of(&storm.period, policy).last_hedge {
@@ -32,7 +31,7 @@ pub(super) fn too_many_hedges(policy: Answer, storm: &Storm, during: &Totals) ->
     Counterexample::new(violation, Draft::story("Too many requests were hedged", story))
 }
 
-pub(super) fn still_slow(policy: Answer, after: &Totals) -> Counterexample {
+pub(super) fn still_slow(policy: Box<dyn Policy>, after: &Totals) -> Counterexample {
     let (storm, period) = (last_storm(), afterwards());
     let mut story = storms_up_to(&storm);
     story.push(Event::new(storm.period.end, "the leaves return to their usual speed").on(LEAVES));
@@ -105,7 +104,7 @@ struct Calls {
 
 impl Calls {
     /// Repeats the series with the journal on.
-    fn until_end_of(phase: &Range<Time>, policy: Answer) -> Calls {
+    fn until_end_of(phase: &Range<Time>, policy: Box<dyn Policy>) -> Calls {
         let Range { start, end } = *phase;
         let read = move |calls: &mut Calls, at, entry: &Entry| {
             let Entry::Request { began, step: Step::Decided { observation, action, .. }, .. } = *entry else {
