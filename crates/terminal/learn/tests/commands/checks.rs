@@ -301,6 +301,7 @@ fn a_todo_is_reported_as_not_written() {
 #[test]
 fn an_answer_that_uses_the_real_clock_gets_a_note_before_its_verdict() {
     let fixture = Fixture::new();
+    save(&fixture, "Cargo.toml", "");
     fail(&fixture, "step4_operate", 1, "it hedged too late");
     let check = |source, arguments: &[&str]| {
         save(&fixture, "src/step4_operate.rs", source);

@@ -85,7 +85,9 @@ fn claim_points(fixture: &Fixture) -> Value {
 fn a_failure_shows_every_limit_but_no_other_answer() {
     let (fixture, out) = checked(Role::Naive);
     let scores = compared(&fixture, Role::Naive).scores;
-    assert_eq!(out.matches(['≤', '≥']).count(), scores.len(), "{out}");
+    // A test on made-up inputs has a row, but no bound.
+    let bounded = scores.iter().filter(|score| score.objective != "violations");
+    assert_eq!(out.matches(['≤', '≥']).count(), bounded.count(), "{out}");
     assert!(
         !out.contains("Our solution") && !out.contains("cargo learn claim"),
         "{out}"
