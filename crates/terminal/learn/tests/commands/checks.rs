@@ -302,6 +302,7 @@ fn a_todo_is_reported_as_not_written() {
 fn an_answer_that_uses_the_real_clock_gets_a_note_before_its_verdict() {
     let fixture = Fixture::new();
     save(&fixture, "Cargo.toml", "");
+    fixture.build_every_exercise();
     fail(&fixture, "step4_operate", 1, "it hedged too late");
     let check = |source, arguments: &[&str]| {
         save(&fixture, "src/step4_operate.rs", source);
@@ -309,7 +310,7 @@ fn an_answer_that_uses_the_real_clock_gets_a_note_before_its_verdict() {
     };
     for arguments in [&[][..], &["--all"]] {
         let out = check("\nuse std::time::Instant;", arguments);
-        let (before, _) = out.split_once('✗').unwrap();
+        let (before, _) = out.split_once('✗').expect(&out);
         assert!(before.contains("step4_operate.rs:2 uses `time::Instant`"), "{out}");
         let out = check("use std::time::Duration;", arguments);
         assert!(out.contains('✗') && !out.contains("note:"), "{out}");
