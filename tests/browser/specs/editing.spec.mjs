@@ -10,7 +10,7 @@ test('the editor completes and explains fields, variants and unit functions', as
     'request.': ['first', 'now', 'second', 'tenant'],
     'worker.': ['in_flight', 'tenant_in_flight', 'up'],
     'Route::': ['Elsewhere', 'First', 'Reject', 'Second'],
-    'secs(1).as_m': ['as_ms'],
+    'secs(1).as_m': ['as_micros', 'as_millis', 'as_ms'],
     sec: ['secs'],
   })) {
     await learner.enter(start + typed.slice(0, -1));
