@@ -61,7 +61,10 @@ impl Row<'_> {
         } else {
             ""
         };
-        if self.result.is_rule() || !self.result.has_limit() {
+        if !self.result.has_limit() {
+            return self.result.requirement();
+        }
+        if self.result.is_rule() {
             return self.result.limit_text.clone();
         }
         format!("{sign} {}{note}", self.result.limit_text)

@@ -110,3 +110,19 @@ fn invalid_requests_return_errors() {
         assert!(response["error"].as_str().unwrap().contains(message), "{response}");
     }
 }
+
+/// "none" beside a number of failed writes would read as a limit of zero.
+#[test]
+fn a_cost_on_a_scorecard_says_that_it_has_no_limit() {
+    let request = json!({
+        "op": "judge",
+        "design": "19-live-migration",
+        "step": "step3_operate",
+        "test": "migrates_in_steady_state",
+        "source": include_str!("../../../../../exercises/19-live-migration/.starter/src/step3_operate.rs"),
+    });
+    let reports = [serde_json::from_value(response(&request)["verdict"].take()).unwrap()];
+    let rows = feedback::scorecard::rows(&reports);
+    let cost = rows.iter().find(|row| row.result.key == "slow_dns_failures").unwrap();
+    assert_eq!(cost.limit(), "no limit");
+}
