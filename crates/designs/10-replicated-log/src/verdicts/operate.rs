@@ -69,7 +69,7 @@ pub fn repeated_long_outages(answer: fn() -> Answer) -> Report {
 #[track_caller]
 pub fn days_without_followers(answer: fn() -> Answer) -> Report {
     let check = invariants::violation_without_followers;
-    Invariants::new(FOLDER, "in made-up days without followers", check).run(answer)
+    Invariants::new(FOLDER, "with followers down for a day", check).run(answer)
 }
 
 /// Measures the claim: the records that time out when one broker is slow to come back from a power cut.

@@ -104,9 +104,9 @@ fn brief(
     }
     if let Some(step) = manifest.steps.iter().find(|step| step.claim.is_some()) {
         text += &format!(
-            "\n## Claims\n\nOnce a step with an ignored test passes, you can make a *claim*: a prediction of how your \
+            "\n## Claims\n\nOnce a choose or operate step passes, you can make a *claim*: a prediction of how your \
              own answer does in one more scenario. For example, `cargo learn claim {:02}/{}` shows that step's question. \
-             It runs the ignored test after you commit an interval, so don't run that test yourself.\n",
+             It runs the step's ignored test after you commit an interval, so don't run that test yourself.\n",
             manifest.number,
             step.kind.word()
         );
