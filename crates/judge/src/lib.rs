@@ -11,6 +11,7 @@
 //! linearizability checker. [`calibration`] scores worksheet predictions across designs.
 //!
 //! A [`Report`] adds the data behind a verdict, for tools to render, and an [`example`] of a failure.
+//! A pass is followed by its [`price`] and, in some steps, by two [`customers`] that want opposite things.
 //!
 //! A panic or infinite loop in a learner's code also becomes a verdict: see [`guard`].
 //!
@@ -34,6 +35,7 @@
 //! assert_eq!(verdict.misconception.as_deref(), Some("adds_chances"));
 //! ```
 
+pub mod after_pass;
 pub mod calibration;
 pub mod pool;
 pub mod register;
@@ -50,8 +52,8 @@ pub use verdicts::objective::{Bound, at_least, at_most};
 pub use verdicts::report::Report;
 pub use verdicts::verdict::{Kind, Measured, Verdict};
 pub use verdicts::{
-    attack, capture, example, formula, guard, objective, predict, replay, report, starter, stats, trial, verdict,
-    watchdog,
+    attack, capture, customers, example, formula, guard, objective, predict, price, replay, report, score, starter,
+    stats, test_file, trial, verdict, watchdog,
 };
 
 /// The path of the `worksheet.toml` next to the calling crate's `Cargo.toml`.

@@ -38,7 +38,7 @@ fn remove_test_attributes(items: &mut [Item]) -> Result<Vec<Test>> {
         };
         function.attrs.remove(index);
         let ignored = function.attrs.iter().any(|attr| attr.path().is_ident("ignore"));
-        // A claim's test is ignored only so that `cargo test` doesn't run it. Callers choose their own checks.
+        // Claims and customers are ignored only so that `cargo test` doesn't run them. Callers choose their own checks.
         function.attrs.retain(|attr| !attr.path().is_ident("ignore"));
         let name = &function.sig.ident;
         ensure!(

@@ -4,6 +4,7 @@
 //! what the other wrote. JSON has no non-finite numbers, so the added fields write them as the strings `"Infinity"`,
 //! `"-Infinity"` and `"NaN"`.
 
+mod after_pass;
 mod compact;
 mod ending;
 pub(crate) mod float;
@@ -285,6 +286,17 @@ impl Report {
     /// The scenario's description, such as "in steady state".
     pub fn description(&self) -> Option<&str> {
         self.scenario.as_ref()?.description.as_deref()
+    }
+
+    /// The scenario's description, or else a phrase made from the test's name.
+    pub fn situation(&self) -> String {
+        let fallback = || format!("in {}", self.test.replace('_', " "));
+        self.description().map_or_else(fallback, str::to_owned)
+    }
+
+    /// One of its objectives with the scenario: "p99 latency in steady state".
+    pub fn measure(&self, result: &ObjectiveResult) -> String {
+        format!("{} {}", result.name, self.situation())
     }
 
     /// Asserts that the answer passed. If `DSR_VERDICTS` names a directory, the report is also written there as JSON.

@@ -3,6 +3,7 @@
 //! The map, agenda, exercise lists, worksheets and hints are all generated from it.
 
 use crate::scorecard::{Claim, Scorecard};
+use judge::after_pass::{Customers, Price, SeeAlso};
 use judge::worksheet::Rebuttals;
 pub use judge::worksheet::{Axis, Item, Mechanism, Question, asked, ever};
 use serde::de::IgnoredAny;
@@ -130,7 +131,7 @@ impl StepKind {
 
 /// One step of an exercise.
 #[derive(Clone, Debug, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
+#[serde(deny_unknown_fields, rename_all = "kebab-case")]
 pub struct Step {
     /// Each kind occurs at most once per design.
     pub kind: StepKind,
@@ -148,6 +149,23 @@ pub struct Step {
     /// The prediction that follows a pass. Choose and operate steps have one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub claim: Option<Claim>,
+    /// As declared. [`Step::price`] also covers a scorecard that has a `frontier` instead.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub price: Option<Price>,
+    /// Present if the step's tests include two customers that want opposite things.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub customers: Option<Customers>,
+    /// Another step to suggest after the price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub see_also: Option<SeeAlso>,
+}
+
+impl Step {
+    /// What a pass says that the answer pays. Choose and operate steps have one.
+    pub fn price(&self) -> Option<Price> {
+        let frontier = || Some(Price::of_frontier(self.scorecard.as_ref()?.frontier.as_ref()?));
+        self.price.clone().or_else(frontier)
+    }
 }
 
 /// Minutes in a week.
@@ -172,6 +190,11 @@ impl Manifest {
         for (i, s) in self.steps.iter().enumerate() {
             if self.steps[..i].iter().any(|t| t.kind == s.kind) {
                 return fail(format!("two steps of kind {}", s.kind.word()));
+            }
+            if let Some(SeeAlso { step, .. }) = &s.see_also
+                && !self.steps.iter().any(|t| t.kind.word() == step && t.kind != s.kind)
+            {
+                return fail(format!("`see-also` names {step:?}, which is not another of its steps"));
             }
         }
         if !self.steps.iter().any(|s| s.kind == self.day_step) {

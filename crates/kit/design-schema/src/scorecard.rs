@@ -1,5 +1,6 @@
 //! A step's scorecard and claim as declared in `design.toml`.
 
+use judge::after_pass::ObjectiveId;
 use judge::worksheet::Scale;
 use serde::{Deserialize, Serialize};
 
@@ -10,8 +11,9 @@ pub const CLAIM_TEST: &str = "measures_the_claim";
 #[derive(Clone, Debug, Deserialize, Serialize)]
 #[serde(deny_unknown_fields)]
 pub struct Scorecard {
-    /// The two measures that conflict, as the x and y axes of a plot.
-    pub frontier: [ObjectiveId; 2],
+    /// Two measures to show after a pass, if the step has no price.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub frontier: Option<[ObjectiveId; 2]>,
     /// The naive answer and the production answers. The reference solution is always included.
     pub compare: Vec<Rival>,
 }
@@ -22,16 +24,6 @@ impl Scorecard {
         let rival = self.compare.iter().find(|rival| rival.name == name)?;
         Some(&rival.about)
     }
-}
-
-/// One objective of one test.
-#[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
-#[serde(deny_unknown_fields)]
-pub struct ObjectiveId {
-    /// The test's name.
-    pub test: String,
-    /// The objective's key.
-    pub objective: String,
 }
 
 /// A stored answer that learners compare theirs with.

@@ -4,6 +4,5 @@
 
 pub mod calibration;
 pub mod claim;
-pub mod frontier;
 pub mod metrics;
 pub mod scorecard;

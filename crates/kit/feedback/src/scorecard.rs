@@ -1,9 +1,10 @@
 //! Compares an answer's results with their limits, with other answers and with the learner's earlier passes.
 
-use design_schema::comparisons::{Best, Compared, Score, Standing};
-use design_schema::scorecard::{ObjectiveId, Role, Scorecard};
+use design_schema::comparisons::{Best, Compared};
+use design_schema::scorecard::{Role, Scorecard};
 use judge::Report;
 use judge::report::{Direction, ObjectiveResult};
+use judge::score::{Score, Standing};
 use std::collections::BTreeMap;
 
 /// The learner's result on one objective of one test.
@@ -34,20 +35,9 @@ impl Row<'_> {
         rival.scores.iter().find(|score| score.has_same_objective(&own))
     }
 
-    /// Whether this is the objective that `id` names.
-    pub fn is(&self, id: &ObjectiveId) -> bool {
-        self.report.test == id.test && self.result.key == id.objective
-    }
-
-    /// The scenario, as a phrase such as "in steady state".
-    pub fn scenario(&self) -> String {
-        let fallback = || self.report.test.replace('_', " ");
-        self.report.description().map_or_else(fallback, str::to_owned)
-    }
-
     /// The objective and its scenario: "p99 latency in steady state".
     pub fn measure(&self) -> String {
-        format!("{} {}", self.result.name, self.scenario())
+        self.report.measure(self.result)
     }
 
     /// The limit with its direction: `≤ 8%`. It says why if a value beyond the limit passed.
@@ -100,7 +90,7 @@ pub fn keep_best(best: &mut BTreeMap<String, Best>, reports: &[Report]) {
     }
 }
 
-/// What a rival does, whether it passes, and how the learner's answer compares overall.
+/// What a rival does, and whether it passes.
 pub fn describe(declared: &Scorecard, rows: &[Row], rival: &Compared) -> String {
     let role = if rival.role == Role::Naive { " (naive)" } else { "" };
     let about = declared
@@ -108,43 +98,13 @@ pub fn describe(declared: &Scorecard, rows: &[Row], rival: &Compared) -> String 
         .map_or_else(String::new, |about| format!("{about} "));
     let missed = rows
         .iter()
-        .filter(|row| row.score_of(rival).is_some_and(|score| !score.met));
-    let verdict = match name_measures(missed) {
-        Some(measures) => format!("It fails on {measures}."),
+        .find(|row| row.score_of(rival).is_some_and(|score| !score.met));
+    let verdict = match missed {
+        Some(row) => format!("It fails, first on {}.", row.measure()),
         None if rival.passes() => "It passes.".into(),
         None => "It fails.".into(),
     };
-    let standing_on = |row: &Row| Some(row.score().standing(row.score_of(rival)?));
-    let measures = |standing| name_measures(rows.iter().filter(|row| standing_on(row) == Some(standing)));
-    let overall = match (measures(Standing::Better), measures(Standing::Worse)) {
-        (None, None) => "indistinguishable from it".into(),
-        (Some(better), None) => format!("better on {better}. Yours is worse on none"),
-        (None, Some(worse)) => format!("worse on {worse}. Yours is better on none"),
-        (Some(better), Some(worse)) => format!("better on {better}. Yours is worse on {worse}"),
-    };
-    format!("{}{role}. {about}{verdict} Yours is {overall}.", rival.name)
-}
-
-/// Names the first measure and counts them all, because the table has the full list.
-fn name_measures<'a>(mut rows: impl Iterator<Item = &'a Row<'a>>) -> Option<String> {
-    let first = rows.next()?.measure();
-    Some(match rows.count() {
-        0 => format!("one measure: {first}"),
-        others => format!("{} measures, including {first}", others + 1),
-    })
-}
-
-/// Every answer's value on each of the two measures that conflict.
-pub fn trade_off(declared: &Scorecard, rows: &[Row], rivals: &[Compared]) -> Vec<String> {
-    let line = |id| {
-        let row = rows.iter().find(|row| row.is(id))?;
-        let others = ('A'..).zip(rivals);
-        let values: String = others
-            .filter_map(|(letter, rival)| Some(format!("; {letter}\u{a0}{}", row.score_of(rival)?.text)))
-            .collect();
-        Some(format!("{}: yours {}{values}", row.measure(), row.result.value_text))
-    };
-    declared.frontier.iter().filter_map(line).collect()
+    format!("{}{role}. {about}{verdict}", rival.name)
 }
 
 /// Where this answer differs from the learner's best earlier results.

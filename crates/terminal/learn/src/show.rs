@@ -2,7 +2,7 @@
 
 use crate::check::Session;
 use crate::reading::{PageKind, Reading};
-use crate::{lab, solution, worksheet};
+use crate::{solution, worksheet};
 use anyhow::Result;
 use cli_support::Outcome;
 use cli_support::term::{Tone, say};
@@ -202,14 +202,6 @@ pub(crate) fn still_to_do(session: &Session, at: StepId, failure: &Failure) -> R
         out += &session.term.annotated(place, &failure.verdict.observed);
     }
     Ok(out)
-}
-
-/// Suggests the chart that goes with the scorecard of a passing answer.
-pub(crate) fn chart_invitation(session: &Session, at: StepId) -> String {
-    let command = format!("cargo learn replay {} --open", session.catalogue.short(at));
-    session.term.hang("", 2, "See the trade-off as a chart:")
-        + &session.term.command("", 4, &command)
-        + &lab::condition(session, session.catalogue.entry(at))
 }
 
 /// Suggests further reading for a newly solved step.

@@ -1,7 +1,5 @@
 //! Reads a step's task from its starter file, and its scenarios from its test file.
 
-use crate::verdict::tests_in_order;
-
 /// A source file's opening `//!` comment as Markdown, and the lines that follow it.
 pub fn split(source: &str) -> (String, impl Iterator<Item = &str>) {
     let lines = source.lines().map_while(|line| line.strip_prefix("//!"));
@@ -23,17 +21,10 @@ pub fn text(starter: &str) -> String {
 
 /// Each test that runs by default, with its doc comment on one line.
 pub fn scenarios(tests: &str) -> Vec<(String, String)> {
-    let describe = |name: String| {
-        let above = tests.split(&format!("fn {name}(")).next().unwrap_or_default();
-        let lines = above.lines().rev().skip_while(|line| line.starts_with("#["));
-        let mut comment: Vec<&str> = lines
-            .map_while(|line| line.strip_prefix("///"))
-            .map(str::trim)
-            .collect();
-        comment.reverse();
-        (name, comment.join(" "))
-    };
-    tests_in_order(tests).into_iter().map(describe).collect()
+    let tests = judge::test_file::tests(tests)
+        .into_iter()
+        .filter(|test| !test.is_ignored);
+    tests.map(|test| (test.name.into(), test.about)).collect()
 }
 
 #[cfg(test)]

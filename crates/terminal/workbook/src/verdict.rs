@@ -43,22 +43,11 @@ pub struct Failure {
 
 /// The names of the tests in a source file that run by default, in order.
 pub fn tests_in_order(source: &str) -> Vec<String> {
-    let mut tests = Vec::new();
-    let mut marked = false;
-    for line in source.lines().map(str::trim_start) {
-        if line.starts_with("#[test]") {
-            marked = true;
-        } else if line.starts_with("#[ignore") {
-            marked = false;
-        }
-        let Some((_, rest)) = line.split_once("fn ").filter(|_| marked && !line.starts_with("//")) else {
-            continue;
-        };
-        let name: String = rest.chars().take_while(|c| c.is_alphanumeric() || *c == '_').collect();
-        tests.push(name);
-        marked = false;
-    }
+    let tests = judge::test_file::tests(source).into_iter();
     tests
+        .filter(|test| !test.is_ignored)
+        .map(|test| test.name.into())
+        .collect()
 }
 
 /// Picks the result to report. `step` is a name such as `step4_operate`, and `source` is its test file.

@@ -144,8 +144,8 @@ fn source_files(sh: &Shell) -> Result<Files> {
             .into(),
             "crates/dsr" => read_tracked(sh, &["crates/dsr/src", ":!crates/dsr/src/bin"])?,
             _ => {
-                let paths =
-                    ["src", "build.rs", "pictures.toml", "comparisons.toml"].map(|path| format!("{folder}/{path}"));
+                let paths = ["src", "build.rs", "pictures.toml", "comparisons.toml", "prices.toml"]
+                    .map(|path| format!("{folder}/{path}"));
                 read_tracked(sh, &paths.each_ref().map(String::as_str))?
             }
         });

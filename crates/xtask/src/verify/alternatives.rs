@@ -3,6 +3,7 @@
 
 use super::binaries::TestBinaries;
 use super::margins::Margins;
+use super::prices::PassingAnswer;
 use super::reached::Reached;
 use super::sandbox::Sandbox;
 use super::{CheckResult, Problem, verdicts};
@@ -87,6 +88,7 @@ pub(super) fn check(
     alternatives: &[&Alternative],
     pools: u64,
     reached: &mut Reached,
+    passing: &mut Vec<PassingAnswer>,
 ) -> Result<CheckResult> {
     let mut part = CheckResult::default();
     let binaries = TestBinaries::compile(sandbox, &sandbox.wrong)?;
@@ -111,6 +113,7 @@ pub(super) fn check(
                     .extend(warning_problem(&name, &alternative.must_say, &ran));
                 if !misconception::is_borderline(&alternative.path) {
                     ran.verdicts.iter().for_each(|v| reached.add(v));
+                    passing.push(PassingAnswer { name: alternative.name.clone(), reports: ran.verdicts });
                 }
             }
         }

@@ -2,6 +2,7 @@
 
 use super::CheckResult;
 use super::binaries::TestBinaries;
+use super::prices::{PassingAnswer, REFERENCE};
 use super::reached::Reached;
 use super::sandbox::Sandbox;
 use crate::files;
@@ -10,9 +11,10 @@ use crate::steps::Entry;
 use crate::verdict::tests_in_order;
 use crate::workspace::Workspace;
 use anyhow::{Context, Result, ensure};
-use design_schema::comparisons::{COMPARISONS_FILE, Compared, REFERENCE_NAME, Score};
+use design_schema::comparisons::{COMPARISONS_FILE, Compared, REFERENCE_NAME};
 use design_schema::scorecard::{CLAIM_TEST, Role, Scorecard};
 use judge::report::{RECORD_SERIES, SKIP_DIAGNOSIS};
+use judge::score::Score;
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
@@ -36,12 +38,14 @@ pub(super) fn reference_module(step: &str) -> String {
     format!("reference__{step}")
 }
 
-/// Runs every compared answer, and checks the file or rewrites it. Also gives the reference's series to `reached`.
+/// Runs every compared answer, and checks the file or rewrites it. Also gives the reference's series to `reached`,
+/// and its results to `passing`.
 pub(super) fn check(
     workspace: &Workspace,
     entry: &Entry,
     sandbox: &Sandbox,
     reached: &mut Reached,
+    passing: &mut Vec<PassingAnswer>,
     accept: bool,
 ) -> Result<CheckResult> {
     let binaries = TestBinaries::compile(sandbox, &sandbox.wrong)?;
@@ -59,6 +63,7 @@ pub(super) fn check(
             &tests_in_order(&source),
             scorecard,
             reached,
+            passing,
         ) {
             Ok(results) => {
                 for compared in results {
@@ -68,14 +73,25 @@ pub(super) fn check(
             Err(error) => return Ok(vec![format!("{}: {error:#}", entry.test(index))].into()),
         }
     }
-    let shown = format!("crates/designs/{}/{COMPARISONS_FILE}", entry.folder);
+    keep_up_to_date(workspace, entry, COMPARISONS_FILE, &text, accept)
+}
+
+/// Checks that a generated file in the design's folder has this text, or rewrites it.
+pub(super) fn keep_up_to_date(
+    workspace: &Workspace,
+    entry: &Entry,
+    file: &str,
+    text: &str,
+    accept: bool,
+) -> Result<CheckResult> {
+    let shown = format!("crates/designs/{}/{file}", entry.folder);
     let path = workspace.root.join(&shown);
     let recorded = workbook::read_text_or_empty(&path)?;
     if recorded.lines().eq(text.lines()) {
         return Ok(CheckResult::default());
     }
     if accept {
-        files::write_atomically(&path, &text)?;
+        files::write_atomically(&path, text)?;
         return Ok(CheckResult::default());
     }
     let fix = format!("cargo xtask verify {} --accept-reached", entry.number());
@@ -93,6 +109,7 @@ fn measure_step(
     tests: &[String],
     scorecard: &Scorecard,
     reached: &mut Reached,
+    passing: &mut Vec<PassingAnswer>,
 ) -> Result<Vec<Compared>> {
     let run = |module: &str| {
         let settings = [
@@ -112,7 +129,7 @@ fn measure_step(
     for report in ran
         .verdicts
         .iter()
-        .filter(|report| report.test != CLAIM_TEST && report.runs > 0)
+        .filter(|report| tests.contains(&report.test) && report.runs > 0)
     {
         ensure!(
             !report.evidence.series.is_empty(),
@@ -121,17 +138,7 @@ fn measure_step(
         );
         reached.add_series(report);
     }
-    for axis in &scorecard.frontier {
-        ensure!(
-            reference
-                .scores
-                .iter()
-                .any(|score| score.test == axis.test && score.objective == axis.objective),
-            "`frontier` names the objective `{}` of `{}`, which no test measures",
-            axis.objective,
-            axis.test
-        );
-    }
+    passing.push(PassingAnswer { name: REFERENCE.into(), reports: ran.verdicts });
     let mut all = vec![reference];
     for rival in &scorecard.compare {
         let module = module_of(sandbox, step, &rival.answer)
@@ -157,7 +164,6 @@ fn results(name: &str, role: Role, ran: &Ran, tests: &[String]) -> Result<Compar
             report(test).is_some_and(|report| report.panic_message.is_none()) && !objectives.is_empty(),
             "{name:?} has no measurements in {test}; a compared answer must be valid"
         );
-        let rounded = |score: Score| Score { value: round(score.value, 7), error: round(score.error, 3), ..score };
         scores.extend(objectives.iter().map(|result| rounded(Score::of(test, result))));
         if role == Role::Reference {
             let measured = objectives.iter().filter(|result| !result.is_rule());
@@ -168,6 +174,11 @@ fn results(name: &str, role: Role, ran: &Ran, tests: &[String]) -> Result<Compar
     let claim = report(CLAIM_TEST).and_then(|report| report.measurement.as_ref());
     let claim = claim.with_context(|| format!("{name:?} has no claim result; the step needs a test `{CLAIM_TEST}`"))?;
     Ok(Compared { name: name.into(), role, claim: claim.into(), scores, limits })
+}
+
+/// Drops the digits that would only clutter a diff.
+pub(super) fn rounded(score: Score) -> Score {
+    Score { value: round(score.value, 7), error: round(score.error, 3), ..score }
 }
 
 /// Rounds to a number of significant digits.

@@ -1,9 +1,11 @@
-//! Checks the parts of `design.toml` that learners see after a verdict: scorecards, claims and rebuttals.
+//! Checks the parts of `design.toml` that learners see after a verdict: prices, scorecards, claims and rebuttals.
 
 use super::Problem;
 use crate::steps::Entry;
 use design_schema::manifest::{Manifest, Step, ever};
 use design_schema::scorecard::{Claim, Role};
+use judge::after_pass::Price;
+use judge::price::measures;
 
 pub(super) fn check(entry: &Entry, out: &mut Vec<Problem>) {
     for step in &entry.manifest.steps {
@@ -25,6 +27,18 @@ fn step_problems(step: &Step) -> Vec<String> {
         (_, _, false) => return vec!["only choose and operate steps have a scorecard and a claim".into()],
     };
     let mut problems = Vec::new();
+    match step.price() {
+        None => problems.push("add [steps.price]; see docs/authoring.md".into()),
+        Some(Price { yours, .. }) if measures(&yours).len() < 2 => {
+            problems.push(
+                "the price must name what the answer achieves and what it costs, each as {test.objective}".into(),
+            );
+        }
+        Some(Price { yours, other }) if !other.is_empty() && measures(&yours) != measures(&other) => {
+            problems.push("the price's `other` must name the same measures as `yours`, or it would hide a cost".into());
+        }
+        Some(_) => {}
+    }
     let count = |role| scorecard.compare.iter().filter(|rival| rival.role == role).count();
     if count(Role::Naive) != 1 || !(2..=3).contains(&count(Role::Production)) || count(Role::Reference) != 0 {
         problems.push("`compare` must list one naive answer and two or three production answers".into());

@@ -5,6 +5,7 @@
 mod alternatives;
 mod binaries;
 mod comparisons;
+mod customers;
 mod feedback;
 mod folders;
 mod hints;
@@ -12,6 +13,7 @@ mod manifest;
 mod margins;
 mod matrix;
 mod matrix_page;
+mod prices;
 mod reached;
 pub(crate) mod released;
 mod requirements;
@@ -42,7 +44,7 @@ pub(crate) struct Options {
     pub(crate) shard: Option<String>,
     /// Copy exercises/ over the pristine starters first.
     pub(crate) accept_starters: bool,
-    /// Record the results of the correct answers and the rivals, in `reached.toml` and `comparisons.toml`.
+    /// Record the results of the correct answers and the rivals, in `reached.toml`, `comparisons.toml` and `prices.toml`.
     pub(crate) accept_reached: bool,
     /// Write the table of wrong answers, misconceptions/README.md, first.
     pub(crate) accept_matrix: bool,
@@ -137,6 +139,7 @@ fn compiled(session: &Session, entry: &Entry, options: &Options, shard: &Shard) 
     };
     let mut wrong = 0;
     let mut reached = reached::Reached::default();
+    let mut passing = Vec::new();
     if starters_are_ours {
         let name = "starters compile without warnings and fail as intended";
         wrong += part(session, name, || starters::run(workspace, entry, &sandbox))?;
@@ -155,16 +158,32 @@ fn compiled(session: &Session, entry: &Entry, options: &Options, shard: &Shard) 
     }
     if !alternatives.is_empty() {
         wrong += part(session, &on("alternative solutions pass"), || {
-            alternatives::check(&sandbox, &alternatives, pools, &mut reached)
+            alternatives::check(&sandbox, &alternatives, pools, &mut reached, &mut passing)
         })?;
     }
     // A single shard doesn't see every correct answer.
     if !shard.is_part() {
         wrong += part(session, "comparisons.toml is up to date", || {
-            comparisons::check(workspace, entry, &sandbox, &mut reached, options.accept_reached)
+            comparisons::check(
+                workspace,
+                entry,
+                &sandbox,
+                &mut reached,
+                &mut passing,
+                options.accept_reached,
+            )
         })?;
         wrong += part(session, "reached.toml is up to date", || {
             reached.check(workspace, entry, options.accept_reached)
+        })?;
+        wrong += part(session, "prices.toml is up to date", || {
+            prices::check(workspace, entry, &passing, options.accept_reached)
+        })?;
+    }
+    for step in (0..entry.manifest.steps.len()).filter(|&i| entry.manifest.steps[i].customers.is_some() && shard.mine())
+    {
+        wrong += part(session, "each customer has a winner, and no answer wins both", || {
+            customers::check(workspace, entry, step, &sandbox, pools)
         })?;
     }
     Ok(wrong)

@@ -34,7 +34,8 @@ struct IntervalRequest {
 /// | `compile` | `design`, `step`, `source` | `tests`, or `rejected` with a problem |
 /// | `judge` | The same, `test`, and optionally `isStarter`, `skipDiagnosis`, `example`, `replay`, `seed`, `traps` | An outcome, or `rejected` |
 /// | `recover` | | `trap`, or the response to the request that trapped |
-/// | `scorecard` | `reports`, `declared`, `rivals`, `best` | The rows, comparisons and updated `best` |
+/// | `scorecard` | `reports`, `declared`, `price`, `alternatives`, `rivals`, `best` | The rows and, after a pass, the `price`, comparisons and updated `best` |
+/// | `customers` | `customers`, their tests' and the step's `reports`, and optionally `first` | A [`summary`](judge::customers::summarise), or `null` |
 /// | `interval` | `low`, `high`, `unit`, `scale` | `interval`, or `problem` with a sentence |
 ///
 /// An outcome has the `verdict` as `cargo test` writes it, its `title`, `lines` and `objectives` as text, the answer's
@@ -58,6 +59,7 @@ fn respond(request: &str) -> Response {
         "judge" => answer::judge(&parse(request)?, parse(request)?),
         "recover" => answer::recover(),
         "scorecard" => scorecard::build(parse(request)?),
+        "customers" => scorecard::customers(parse(request)?),
         "interval" => interval(parse(request)?),
         unknown => Err(format!("invalid request: unknown op {unknown:?}")),
     }

@@ -1,12 +1,15 @@
-//! Builds a step's scorecard from its reports.
+//! Builds a step's scorecard, price and customers' results from its reports.
 
 use super::{Response, to_json};
 use design_schema::comparisons::{Best, Compared};
 use design_schema::replay::sentence;
 use design_schema::scorecard::Scorecard;
-use feedback::frontier;
 use feedback::scorecard::{self, Row};
 use judge::Report;
+use judge::after_pass::Price;
+use judge::customers::{self, Customer};
+use judge::price::{self, Alternative};
+use judge::score::Score;
 use serde::Deserialize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -15,19 +18,21 @@ use std::collections::BTreeMap;
 pub(super) struct Request {
     reports: Vec<Report>,
     declared: Scorecard,
+    price: Option<Price>,
+    #[serde(default)]
+    alternatives: Vec<Alternative>,
     #[serde(default)]
     rivals: Vec<Compared>,
     #[serde(default)]
     best: BTreeMap<String, Best>,
 }
 
-pub(super) fn build(Request { reports, declared, mut rivals, mut best }: Request) -> Response {
+pub(super) fn build(Request { reports, declared, price, alternatives, mut rivals, mut best }: Request) -> Response {
     let rows = scorecard::rows(&reports);
-    let (mut trade_off, mut personal_bests, mut figure) = (Vec::new(), Vec::new(), None);
+    let (mut price_text, mut personal_bests) = (None, Vec::new());
     if !reports.is_empty() && reports.iter().all(|report| report.passed) {
-        trade_off = scorecard::trade_off(&declared, &rows, &rivals);
+        price_text = price.and_then(|price| price::text(&price, &reports, &alternatives));
         personal_bests = scorecard::personal_bests(&rows, &best);
-        figure = frontier::figure(&declared, &reports, &rivals);
         scorecard::keep_best(&mut best, &reports);
     } else {
         // Other answers would hint at the solution.
@@ -39,11 +44,22 @@ pub(super) fn build(Request { reports, declared, mut rivals, mut best }: Request
     to_json(&json!({
         "rows": rows.iter().map(|each| row(each, &rivals)).collect::<Value>(),
         "rivals": descriptions.collect::<Value>(),
-        "tradeOff": trade_off,
+        "price": price_text,
         "personalBests": personal_bests,
-        "frontier": figure,
         "best": best,
     }))
+}
+
+#[derive(Deserialize)]
+pub(super) struct CustomersRequest {
+    customers: Vec<Customer>,
+    reports: Vec<Report>,
+    #[serde(default)]
+    first: Vec<Score>,
+}
+
+pub(super) fn customers(CustomersRequest { customers, reports, first }: CustomersRequest) -> Response {
+    to_json(&json!({ "summary": customers::summarise(&customers, &reports, &first) }))
 }
 
 fn row(row: &Row, rivals: &[Compared]) -> Value {
@@ -53,7 +69,7 @@ fn row(row: &Row, rivals: &[Compared]) -> Value {
     };
     json!({
         "test": row.report.test,
-        "scenario": sentence(&row.scenario()),
+        "scenario": sentence(&row.report.situation()),
         "name": row.result.name,
         "axis": row.result.axis,
         "met": row.result.met,

@@ -34,10 +34,14 @@ fn steps_lists_the_tests_that_compile_returns() {
 }
 
 #[test]
-fn only_a_claims_test_is_ignored() {
+fn only_claims_and_customers_are_ignored() {
     let tests = step_runner::steps().flat_map(|step| step.tests);
     for test in tests {
-        assert_eq!(test.ignored, test.name == design_schema::scorecard::CLAIM_TEST);
+        let is_customer = test.name.starts_with(judge::customers::PREFIX);
+        assert_eq!(
+            test.ignored,
+            is_customer || test.name == design_schema::scorecard::CLAIM_TEST
+        );
     }
 }
 

@@ -1,7 +1,7 @@
 //! Shorter bakes in the later stages pass, but the scorecard shows what they cost.
 
-use design_schema::comparisons::{Score, Standing};
 use designs::data_rollout::{Answer, operate};
+use judge::score::{Score, Standing};
 
 #[rustfmt::skip]
 #[allow(unreachable_pub, reason = "the answer belongs to another crate")]

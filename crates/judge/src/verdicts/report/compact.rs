@@ -13,6 +13,11 @@ pub(super) fn text(report: &Report) -> String {
     Compact(report).to_string()
 }
 
+/// A paragraph that hangs from `margin`.
+pub(super) fn wrapped(margin: &str, text: &str) -> String {
+    fmt::from_fn(|f| write_wrapped(f, margin, margin.chars().count(), text)).to_string()
+}
+
 struct Compact<'a>(&'a Report);
 
 impl fmt::Display for Compact<'_> {

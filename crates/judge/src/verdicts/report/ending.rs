@@ -8,16 +8,18 @@ use std::fs;
 use std::path::Path;
 use toml::{Table, Value};
 
-pub(super) fn text(verdict: &Verdict, package: &str) -> String {
+/// `after_pass` is empty, or paragraphs that each end with a blank line.
+pub(super) fn text(verdict: &Verdict, package: &str, after_pass: &str) -> String {
     let Verdict { design, step, test, .. } = verdict;
     let short = TestId { step: step.clone(), test: test.clone() }.short(design);
     let mut steps = names_in(Path::new("tests"), is_step).into_iter();
     if let Some(next) = steps.find(|file| *file > format!("{step}.rs")) {
         let next = next.trim_end_matches(".rs");
-        return format!("✓ {short} passes. The next step is:\ncargo test -p {package} --test {next}\n");
+        let gap = if after_pass.is_empty() { " " } else { "\n\n" };
+        return format!("✓ {short} passes.{gap}{after_pass}The next step is:\ncargo test -p {package} --test {next}\n");
     }
     format!(
-        "✓ {short} passes, and is this design's last step.\n\n{}\n{}",
+        "✓ {short} passes, and is this design's last step.\n\n{after_pass}{}\n{}",
         debrief(design),
         next_design(design)
     )

@@ -2,12 +2,14 @@
 //!
 //! The harness has no hook for that moment, so the tests are counted. Each step's tests are one process.
 
+use super::after_pass::{self, Declared};
 use super::{Report, compact, ending, footer};
-use crate::text;
+use crate::customers::Customer;
+use crate::{test_file, text};
 use std::collections::BTreeMap;
 use std::io::{self, Write};
 use std::path::Path;
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Mutex, OnceLock, PoisonError};
 use std::{env, panic, thread};
 
 /// Records a test's report, and prints the step's outcome if it was the last.
@@ -17,6 +19,7 @@ use std::{env, panic, thread};
 /// order is explained, which doesn't depend on the test that happens to finish first.
 pub(super) fn record(report: &Report, package: &str) {
     static REPORTS: Mutex<BTreeMap<String, Report>> = Mutex::new(BTreeMap::new());
+    static DECLARED: OnceLock<Declared> = OnceLock::new();
     // A learner's own test in the answer file may have the same name as one of ours.
     let answer_module = format!("{}::", report.step);
     if thread::current()
@@ -26,8 +29,13 @@ pub(super) fn record(report: &Report, package: &str) {
         return;
     }
     // Tests run in their exercise's folder.
-    let source = text::read(&Path::new("tests").join(format!("{}.rs", report.step))).ok();
-    let tests = source.as_deref().and_then(tests_in);
+    let source = text::read(&Path::new("tests").join(format!("{}.rs", report.step))).unwrap_or_default();
+    let declared = DECLARED.get_or_init(|| Declared::read(report));
+    let customers = declared.customers(&source);
+    if let Some(customer) = customers.iter().find(|customer| customer.test == report.test) {
+        return record_customer(customer, &customers, report, package);
+    }
+    let tests = tests_in(&source, &customers);
     let Some(tests) = tests.filter(|tests| tests.contains(&report.test.as_str())) else {
         return;
     };
@@ -37,7 +45,10 @@ pub(super) fn record(report: &Report, package: &str) {
     let is_last = reports.len() == tests.len();
     let failures = Vec::from_iter(tests.iter().filter_map(|test| reports.get(*test)).filter(|r| !r.passed));
     let outcome = match failures[..] {
-        [] if is_last => Some(ending::text(report, package)),
+        [] if is_last => {
+            let after_pass = declared.text(&Vec::from_iter(reports.values().cloned()), package);
+            Some(ending::text(report, package, &after_pass))
+        }
         [] if env::args()
             .skip(1)
             .filter(|argument| !argument.starts_with('-'))
@@ -54,8 +65,7 @@ pub(super) fn record(report: &Report, package: &str) {
         _ => None,
     };
     if let Some(outcome) = outcome {
-        // The harness would capture `println!`, and hide it if this test passes.
-        let _ = io::stdout().write_all(format!("\n{outcome}\n").as_bytes());
+        show(&outcome);
     }
     drop(reports);
     if runs_whole_step && !report.passed {
@@ -63,35 +73,42 @@ pub(super) fn record(report: &Report, package: &str) {
     }
 }
 
+/// Prints both customers' results after the second. A miss gets no diagnosis, because it is a choice, not a mistake.
+fn record_customer(customer: &Customer, customers: &[Customer], report: &Report, package: &str) {
+    static REPORTS: Mutex<Vec<Report>> = Mutex::new(Vec::new());
+    let mut reports = REPORTS.lock().unwrap_or_else(PoisonError::into_inner);
+    reports.push(report.clone());
+    if let Some(summary) = after_pass::both_customers(customers, &reports, package) {
+        show(&summary);
+    }
+    drop(reports);
+    if let Some(why) = after_pass::unsatisfied(customer, report).filter(|_| !report.passed) {
+        print!("{why}");
+        panic::resume_unwind(Box::new(why));
+    }
+}
+
+/// The harness would capture `println!`, and hide it if this test passes.
+fn show(text: &str) {
+    let _ = io::stdout().write_all(format!("\n{text}\n").as_bytes());
+}
+
 /// Any other argument may select tests, or ask for each test's own output, as an editor does.
 fn leaves_the_run_alone(argument: &str) -> bool {
     ["--quiet", "-q"].contains(&argument) || argument.starts_with("--test-threads=")
 }
 
-/// The tests that run by default, in order. Returns `None` unless each plainly gives one verdict, because waiting for a
-/// verdict that never comes would hide the others.
-fn tests_in(source: &str) -> Option<Vec<&str>> {
-    if source.contains("/*") || source.contains("#[cfg") {
+/// The step's own tests, in order. Returns `None` unless each plainly gives one verdict, because waiting for a verdict
+/// that never comes would hide the others.
+fn tests_in<'a>(source: &'a str, customers: &[Customer]) -> Option<Vec<&'a str>> {
+    if source.contains("/*") || source.contains("#[cfg") || source.contains("#[should_panic") {
         return None;
     }
-    let (mut tests, mut attributes) = (Vec::new(), Vec::new());
-    for line in source.lines().map(str::trim).filter(|line| !line.starts_with("//")) {
-        if let Some(attribute) = line.strip_prefix("#[") {
-            attributes.push(attribute);
-        } else if let Some((name, _)) = line.strip_prefix("fn ").and_then(|rest| rest.split_once('(')) {
-            if attributes == ["test]"] {
-                tests.push((name, 0));
-            }
-            attributes.clear();
-        }
-        if line.contains(".assert_passes()") {
-            tests.last_mut()?.1 += 1;
-        }
-    }
-    let names = tests
-        .into_iter()
-        .map(|(name, verdicts)| (verdicts == 1).then_some(name));
-    names.collect()
+    let tests = test_file::tests(source).into_iter();
+    tests
+        .filter(|test| !test.is_ignored && customers.iter().all(|customer| customer.test != test.name))
+        .map(|test| (test.verdicts == 1).then_some(test.name))
+        .collect()
 }
 
 #[cfg(test)]
@@ -104,7 +121,7 @@ mod tests {
     #[test]
     fn ignored_tests_and_comments_are_not_waited_for() {
         let others = "// #[test]\n// fn old() {}\n#[test]\n#[ignore = \"later\"]\nfn claim() {}\nfn helper() {}\n";
-        assert_eq!(tests_in(&format!("{others}{JUDGED}")), Some(vec!["recovers"]));
+        assert_eq!(tests_in(&format!("{others}{JUDGED}"), &[]), Some(vec!["recovers"]));
     }
 
     #[test]
@@ -115,7 +132,7 @@ mod tests {
             format!("/*\n{JUDGED}*/"),
             format!("#[cfg(windows)]\n{JUDGED}"),
         ] {
-            assert_eq!(tests_in(&format!("{JUDGED}{addition}")), None, "{addition}");
+            assert_eq!(tests_in(&format!("{JUDGED}{addition}"), &[]), None, "{addition}");
         }
     }
 
@@ -128,7 +145,7 @@ mod tests {
             for file in ending::names_in(&folder, ending::is_step) {
                 let source = fs::read_to_string(folder.join(&file)).unwrap();
                 let expected = source.matches("#[test]").count() - source.matches("#[ignore").count();
-                let found = tests_in(&source).map(|tests| tests.len());
+                let found = tests_in(&source, &[]).map(|tests| tests.len());
                 assert_eq!(
                     found,
                     Some(expected),

@@ -14,6 +14,7 @@ use api::Api;
 use cli_support::hash::fnv64;
 use design_schema::manifest::{Manifest, Question, StepKind, ever};
 use drill_kit::{Drill, Files};
+use judge::{customers, price};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs;
@@ -149,6 +150,8 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
         };
         let starter = read(&exercise.join(".starter").join(&file))?;
         let compared = entry.compared(root, step.kind)?;
+        let prices = price::read_alternatives(&model, step.kind.word())
+            .with_context(|| format!("cannot read {}", model.join(price::PRICES_FILE).display()))?;
         let mut data = json!({
             "kind": step.kind,
             "name": name,
@@ -156,6 +159,9 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
             "starter": starter,
             "hints": step.hints,
             "scorecard": step.scorecard,
+            "price": step.price(),
+            "prices": prices,
+            "seeAlso": step.see_also,
             "claim": step.claim,
             "rivals": compared,
         });
@@ -166,9 +172,14 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
                 .into();
             let tests = read(&exercise.join(format!("tests/{name}.rs")))?;
             data["checks"] = json!(checks::of_tests(&tests, compared));
+            data["customers"] = json!(step.customers.as_ref().map(|declared| json!({
+                "pair": customers::in_source(&tests),
+                "conflict": customers::CONFLICT,
+                "question": customers::QUESTION,
+                "view": declared.view,
+            })));
             data["tests"] = tests.into();
-            let scorecard = step.scorecard.as_ref();
-            data["featuredTest"] = json!(scorecard.and_then(|card| workbook::replay::featured_test(card, compared)));
+            data["featuredTest"] = json!(workbook::replay::featured_test(step, compared));
             data["formerStarters"] = json!(workbook::migrate::released_starters(&folder, &name));
             data["solution"] = read(&solutions.join(&file))?.into();
             data["alternatives"] = read_all(&solutions.join("styles").join(&name), "rs")?
@@ -276,7 +287,7 @@ mod tests {
             ("14-tenant-isolation/operate", "contains_three_floods"),
             // The naive answer fails the first test too, but that has no fault.
             ("07-quorum-store/operate", "repairs_replicas_after_a_zone_outage"),
-            // It passes the frontier's test.
+            // It passes the price's test.
             ("01-photo-store/choose", "photo_site_survives_the_bad_hour"),
         ] {
             assert_eq!(featured[id], test, "{id}");

@@ -359,7 +359,7 @@ fn judge_step(
         }
         if !scorecard.is_empty() {
             let text = match comparisons {
-                Comparisons::Shown => scorecard.clone() + &show::chart_invitation(session, at),
+                Comparisons::Shown => trade_off + &scorecard,
                 Comparisons::BehindFlag => {
                     let command = format!("cargo learn check {short} --scorecard");
                     trade_off

@@ -43,10 +43,11 @@ impl Run {
 
     /// What a pass shows of the step's scorecard, if it has one.
     pub(crate) fn trade_off(&self, session: &Session) -> String {
-        let declared = session.catalogue.step(self.result.at).scorecard.as_ref();
-        declared.map_or_else(String::new, |declared| {
-            scorecard::summary(&session.term, declared, &self.result.reports)
-        })
+        match scorecard::price(session, self.result.at, &self.result.reports) {
+            Ok(Some(price)) => scorecard::summary(&session.term, &price, &self.result.reports),
+            Ok(None) => String::new(),
+            Err(error) => note(session, &error),
+        }
     }
 
     /// The step's scorecard, if it has one. Other answers appear only after a pass, since they hint at the solution.

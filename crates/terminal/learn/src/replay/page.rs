@@ -44,10 +44,6 @@ pub(super) fn page(session: &Session, at: StepId, recording: &Recording, links: 
     )
     .expect("writing to a string");
     out += &verdict(recording);
-    if let Some(frontier) = &recording.frontier {
-        out += "<h2>The trade-off</h2>\n";
-        out += &figure(frontier);
-    }
     match recording.shown() {
         Some(shown) => out += &run(shown, seed),
         None => out += "<h2>The run</h2>\n<p>There is no run to show; the verdict explains why.</p>\n",

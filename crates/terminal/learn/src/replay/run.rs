@@ -7,8 +7,7 @@ use anyhow::{Context, Result, bail};
 use cli_support::files;
 use cli_support::suggest::closest;
 use cli_support::term::{Tone, say};
-use design_schema::replay::{Figure, RunComparison};
-use feedback::frontier;
+use design_schema::replay::RunComparison;
 use judge::replay::Replay;
 use judge::verdict::{Kind, TestId};
 use judge::{Report, Verdict};
@@ -25,8 +24,6 @@ pub(super) struct Recording {
     /// `None` if the process exited before writing the replay.
     pub(super) replay: Option<Replay<RunComparison>>,
     pub(super) seed: u64,
-    /// The comparison with other answers, once the whole step passes.
-    pub(super) frontier: Option<Figure>,
 }
 
 impl Recording {
@@ -91,17 +88,7 @@ pub(super) fn record(session: &Session, at: StepId, args: &Args) -> Result<Optio
         say(&outcome.not_written(session, at)?);
         return Ok(None);
     }
-    let mut recording = outcome.recording(args.seed);
-    if let Some(declared) = &session.catalogue.step(at).scorecard
-        && recording.verdict.passed
-    {
-        // Other answers' results may be shown only if every test passes.
-        let all = all.map_or_else(run_all, Ok)?;
-        if all.passed {
-            recording.frontier = frontier::figure(declared, &all.verdicts, &scorecard::rivals(session, at)?);
-        }
-    }
-    Ok(Some(recording))
+    Ok(Some(outcome.recording(args.seed)))
 }
 
 /// Replays the first test that failed in `all`, or else the step's featured test.
@@ -130,10 +117,11 @@ fn run_default_test(
 
 /// A step without a scorecard, such as an attack, has none.
 fn featured_test(session: &Session, at: StepId) -> Result<Option<String>> {
-    let Some(declared) = &session.catalogue.step(at).scorecard else {
+    let step = session.catalogue.step(at);
+    if step.scorecard.is_none() {
         return Ok(None);
-    };
-    Ok(workbook::replay::featured_test(declared, &scorecard::rivals(session, at)?).map(String::from))
+    }
+    Ok(workbook::replay::featured_test(step, &scorecard::rivals(session, at)?).map(String::from))
 }
 
 /// The result of one test.
@@ -169,13 +157,7 @@ impl Outcome {
         } else {
             self.verdict
         };
-        Recording {
-            verdict,
-            place: self.failure.and_then(|f| f.place),
-            replay: self.replay,
-            seed,
-            frontier: None,
-        }
+        Recording { verdict, place: self.failure.and_then(|f| f.place), replay: self.replay, seed }
     }
 }
 

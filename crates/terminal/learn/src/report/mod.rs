@@ -243,6 +243,9 @@ mod tests {
             hints: Default::default(),
             scorecard: None,
             claim: None,
+            price: None,
+            customers: None,
+            see_also: None,
         }
     }
 

@@ -1,11 +1,12 @@
 //! Formats a scorecard for the terminal.
 
 use cli_support::term::{Term, Tone, display_width};
-use design_schema::comparisons::{Compared, Standing};
+use design_schema::comparisons::Compared;
 use design_schema::replay::sentence;
 use design_schema::scorecard::Scorecard;
-use feedback::scorecard::{Row, describe, personal_bests, rows, trade_off};
+use feedback::scorecard::{Row, describe, personal_bests, rows};
 use judge::Report;
+use judge::score::Standing;
 use judge::worksheet::Axis;
 use std::collections::BTreeMap;
 use workbook::progress::Best;
@@ -32,24 +33,16 @@ pub(crate) fn render(
         for (letter, rival) in ('A'..).zip(rivals) {
             out += &term.hang(&format!("  {letter}"), 5, &describe(declared, &rows, rival));
         }
-        out += &list(term, "The trade-off", &trade_off(declared, &rows, rivals));
     }
     out + &list(term, "Compared with your earlier passes", &personal_bests(&rows, best)) + "\n"
 }
 
-/// The answer's own results on the two measures that conflict, and on any limit that it narrowly missed.
-pub(crate) fn summary(term: &Term, declared: &Scorecard, reports: &[Report]) -> String {
+/// What the answer pays, and any limit that it narrowly missed.
+pub(crate) fn summary(term: &Term, price: &str, reports: &[Report]) -> String {
     let rows = rows(reports);
     let line = |row: &Row| format!("{}: {}, limit {}", row.measure(), row.result.value_text, row.limit());
-    let is_conflicting = |row: &Row| declared.frontier.iter().any(|id| row.is(id));
-    let (conflicting, others): (Vec<&Row>, Vec<&Row>) = rows.iter().partition(|row| is_conflicting(row));
-    let narrow = others.into_iter().filter(|row| row.result.is_within_noise());
-    let lists = list(
-        term,
-        "The trade-off",
-        &Vec::from_iter(conflicting.into_iter().map(line)),
-    ) + &list(term, "Passed narrowly", &Vec::from_iter(narrow.map(line)));
-    format!("{}\n", lists.trim_start_matches('\n'))
+    let narrow = rows.iter().filter(|row| row.result.is_within_noise());
+    term.hang("", 2, price) + &list(term, "Passed narrowly", &Vec::from_iter(narrow.map(line))) + "\n"
 }
 
 /// One line per objective, grouped by scenario. Shows the rivals' values if they fit, and otherwise only the symbols.
@@ -80,7 +73,7 @@ fn table(term: &Term, rows: &[Row], rivals: &[Compared]) -> String {
     let mut out = line(format!("  {}", term.tone(Tone::Strong, "Scorecard")), &lines[0]);
     for (index, row) in rows.iter().enumerate() {
         if index == 0 || rows[index - 1].report.test != row.report.test {
-            out += &term.hang("", 2, &sentence(&row.scenario()));
+            out += &term.hang("", 2, &sentence(&row.report.situation()));
         }
         out += &line(label(row), &lines[index + 1]);
     }

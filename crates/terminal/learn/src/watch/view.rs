@@ -299,10 +299,10 @@ impl View {
             Pane::BeforeLastHint(hints, _) => hints.text_without_warning(session, self.failure()),
             Pane::Scorecard => paragraphs(&[
                 &self.run().map(|run| run.scorecard(session)).unwrap_or_default(),
-                &match self.failure() {
-                    Some(failure) => objectives(term, failure),
-                    None => show::chart_invitation(session, self.at),
-                },
+                &self
+                    .failure()
+                    .map(|failure| objectives(term, failure))
+                    .unwrap_or_default(),
             ]),
             Pane::List => list::overview(session, Some(self.at))?,
             Pane::Help(_) => command::help()

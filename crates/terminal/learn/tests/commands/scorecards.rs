@@ -1,8 +1,9 @@
 //! Tests of scorecards and claims, using the recorded results of design 02's reference solution.
 
 use crate::fixture::{DESIGN, Fixture, OPERATE, Stub, results, tests_of};
-use design_schema::comparisons::{Compared, Comparisons, Score};
+use design_schema::comparisons::{Compared, Comparisons};
 use design_schema::scorecard::{CLAIM_TEST, Role};
+use judge::score::Score;
 use serde_json::{Value, json};
 use std::fs;
 
