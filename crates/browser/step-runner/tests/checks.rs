@@ -1,12 +1,11 @@
 //! Tests the default build, whose answers are the reference solutions.
 
 use design_schema::manifest::StepKind;
-use design_schema::scorecard::CLAIM_TEST;
+use judge::test_file;
 use serde_json::json;
 use std::fs;
 use std::path::Path;
 use workbook::steps::Catalogue;
-use workbook::verdict::tests_in_order;
 
 /// The expected list comes from the manifests and from `cargo learn`'s own reading of the test files.
 #[test]
@@ -19,11 +18,10 @@ fn the_checks_are_exactly_the_tests_of_every_step_except_the_worksheet() {
     for design in designs {
         let exercise = root.join("exercises").join(&design.folder);
         let steps = design.manifest.steps.iter().enumerate();
-        for (index, step) in steps.filter(|(_, step)| step.kind != StepKind::Predict) {
+        for (index, _) in steps.filter(|(_, step)| step.kind != StepKind::Predict) {
             let source = fs::read_to_string(exercise.join(design.tests(index))).unwrap();
-            let claim = step.claim.as_ref().map(|_| CLAIM_TEST.to_owned());
-            expected.extend(tests_in_order(&source).into_iter().chain(claim).map(
-                |test| json!({ "design": design.folder, "step": design.test(index), "answer": "solution", "test": test }),
+            expected.extend(test_file::tests(&source).into_iter().map(
+                |test| json!({ "design": design.folder, "step": design.test(index), "answer": "solution", "test": test.name }),
             ));
         }
     }

@@ -33,7 +33,8 @@ const SLOWEST_TESTS: &[&str] = &[
     "every_starter_file_is_unfinished_or_misses_a_limit",
 ];
 
-/// Runs the ignored tests, except those named `nightly_…`, which have steps of their own.
+/// Runs the ignored tests, except those named `nightly_…`, which have steps of their own, and the customers, of which
+/// a solution must fail one.
 pub(super) fn slow(sh: &Shell, coverage: Coverage) -> Result<()> {
     let left_out = if coverage == Coverage::Sample {
         SLOWEST_TESTS
@@ -43,7 +44,7 @@ pub(super) fn slow(sh: &Shell, coverage: Coverage) -> Result<()> {
     let skips = left_out.iter().flat_map(|filter| ["--skip", filter]);
     Ok(cmd!(
         sh,
-        "cargo test --locked --no-fail-fast --tests -- --ignored --skip nightly_ {skips...}"
+        "cargo test --locked --no-fail-fast --tests -- --ignored --skip nightly_ --skip ::customer_ {skips...}"
     )
     .run()?)
 }

@@ -2,6 +2,7 @@
 
 use crate::stored::{self, Role, Stored};
 use crate::verdict;
+use design_schema::scorecard::CLAIM_TEST;
 use interpreter::ErrorKind;
 use judge::{Kind, Verdict};
 use std::env;
@@ -97,7 +98,7 @@ fn compare(file: &Stored) -> Result<String, String> {
         .step
         .tests
         .iter()
-        .filter(|test| !test.ignored || file.role == Role::Solution)
+        .filter(|test| !test.ignored || (test.name == CLAIM_TEST && file.role == Role::Solution))
     {
         let outcome = answer
             .run(test.name)

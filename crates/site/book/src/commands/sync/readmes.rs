@@ -106,7 +106,8 @@ fn brief(
         text += &format!(
             "\n## Claims\n\nOnce a choose or operate step passes, you can make a *claim*: a prediction of how your \
              own answer does in one more scenario. For example, `cargo learn claim {:02}/{}` shows that step's question. \
-             It runs the step's ignored test after you commit an interval, so don't run that test yourself.\n",
+             It runs the ignored test `measures_the_claim` after you commit an interval, so don't run that test \
+             yourself.\n",
             manifest.number,
             step.kind.word()
         );
