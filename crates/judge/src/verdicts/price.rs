@@ -94,35 +94,34 @@ fn fill(sentence: &str, scores: &[Score], reports: &[Report]) -> Option<String> 
     pieces(sentence).map(piece).collect()
 }
 
-/// The alternative that improves most on one of `own`, and gives up least for it. Otherwise, the one that pays most.
+/// A smaller gain at no cost is less worth showing than a real choice.
+const CLEAR_GAIN: f64 = 0.1;
+
+/// The alternative to show beside `own`.
 ///
-/// Preferring an improvement means that a price is never left looking unavoidable when a stored answer avoids it.
+/// One that is clearly better at no cost comes first, or the price would look unavoidable when it isn't. Next is the
+/// one that gains most, with the smallest loss for that gain. Failing those, it is the one that pays most.
 fn most_different<'a>(own: &[Score], alternatives: &'a [Alternative]) -> Option<&'a Alternative> {
-    let largest = |standing| {
-        let gaps = alternatives
-            .iter()
-            .flat_map(|other| gaps(own, other, standing).map(move |(score, gap)| (other, score, gap)));
-        gaps.max_by(|a, b| a.2.total_cmp(&b.2))
+    let gain = |other: &Alternative| gap(own, other, Standing::Better);
+    let loss = |other: &Alternative| gap(own, other, Standing::Worse);
+    let most = |measure: &dyn Fn(&Alternative) -> f64, is_eligible: &dyn Fn(&Alternative) -> bool| {
+        let eligible = alternatives.iter().filter(|other| is_eligible(other));
+        eligible.max_by(|a, b| measure(a).total_cmp(&measure(b)))
     };
-    let Some((_, best, _)) = largest(Standing::Better) else {
-        return largest(Standing::Worse).map(|(other, ..)| other);
-    };
-    let matches_best = |other: &&Alternative| {
-        gaps(own, other, Standing::Better)
-            .any(|(score, _)| score.has_same_objective(best) && score.standing(best) != Standing::Worse)
-    };
-    let total = |other, standing| gaps(own, other, standing).map(|(_, gap)| gap).sum::<f64>();
-    let net_loss = |other| total(other, Standing::Worse) - total(other, Standing::Better);
-    let candidates = alternatives.iter().filter(matches_best);
-    candidates.min_by(|a, b| net_loss(a).total_cmp(&net_loss(b)))
+    let largest_gain = alternatives.iter().map(gain).fold(0.0, f64::max);
+    let gains_about_most = |other: &Alternative| gain(other) > largest_gain * (1.0 - CLEAR_GAIN);
+    most(&gain, &|other| loss(other) == 0.0 && gain(other) >= CLEAR_GAIN)
+        .or_else(|| most(&|other| gain(other) - loss(other), &gains_about_most))
+        .or_else(|| most(&loss, &|other| loss(other) > 0.0))
 }
 
-/// The scores of `other` that have this standing against `own`, each with the difference as a share of the larger value.
-fn gaps<'a>(own: &[Score], other: &'a Alternative, standing: Standing) -> impl Iterator<Item = (&'a Score, f64)> {
-    other.scores.iter().filter_map(move |score| {
+/// How much better, or worse, `other` is: the sum of those differences, each as a share of the larger value.
+fn gap(own: &[Score], other: &Alternative, standing: Standing) -> f64 {
+    let gap = |score: &Score| {
         let own = own.iter().find(|own| own.has_same_objective(score))?;
         // `min` also turns the NaN of an infinite value into the largest gap.
         let gap = ((score.value - own.value).abs() / score.value.abs().max(own.value.abs())).min(1.0);
-        (score.standing(own) == standing).then_some((score, gap))
-    })
+        (score.standing(own) == standing).then_some(gap)
+    };
+    other.scores.iter().filter_map(gap).sum()
 }
