@@ -172,6 +172,26 @@ fn handles_any_combination_of_conditions() {
     operate::with_any_conditions().run(answer).assert_passes();
 }
 
+/// Bidding: in an ad auction, a late bid is worth no more than no bid.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_bidding() {
+    operate::without_machines()
+        .run(answer)
+        .healthy_region_latency(at_most(ms(250)))
+        .assert_passes();
+}
+
+/// Payroll: a slow page will do, but users who are turned away can't pay their staff.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_payroll() {
+    operate::without_machines()
+        .run(answer)
+        .minutes_lost(at_most(9.0))
+        .assert_passes();
+}
+
 #[test]
 #[ignore = "`cargo learn claim 16/operate` runs this after you commit a prediction"]
 fn measures_the_claim() {
