@@ -105,6 +105,27 @@ fn handles_late_and_long_faults() {
     operate::late_and_long_faults().run(answer).assert_passes();
 }
 
+/// Checkout: each request that fails is a lost sale.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_checkout() {
+    operate::errors_persist()
+        .run(answer)
+        .success_rate(at_least(percent(97)))
+        .assert_passes();
+}
+
+/// Platform: it owns the dependency and pays for every call, so it caps retries as a percentage of
+/// requests.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_platform() {
+    operate::errors_persist()
+        .run(answer)
+        .retry_rate(at_most(percent(9)))
+        .assert_passes();
+}
+
 #[test]
 #[ignore = "`cargo learn claim 04/operate` runs this after you commit a prediction"]
 fn measures_the_claim() {
