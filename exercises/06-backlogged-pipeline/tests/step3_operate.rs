@@ -30,6 +30,7 @@ fn catches_up_after_half_an_hour() {
 }
 
 /// Traffic rises to 7.5 messages/s for an hour. The median covers only notifications that are sent.
+/// One measure has no limit: the percentage of all notifications that aren't sent within 5 s.
 #[test]
 fn handles_a_traffic_spike() {
     operate::traffic_spike()
@@ -40,6 +41,7 @@ fn handles_a_traffic_spike() {
         .discarded_early(at_most(percent(2)))
         .wasted_work(at_most(percent(3)))
         .median_latency(at_most(mins(10)))
+        .measure_slow_notifications()
         .assert_passes();
 }
 
@@ -80,6 +82,26 @@ fn keeps_unexpired_invoices_in_any_queue() {
 #[test]
 fn catches_up_after_every_outage() {
     operate::repeated_outages().run(answer).assert_passes();
+}
+
+/// Reminders: each one that arrives late, or not at all, is a missed appointment.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_reminders() {
+    operate::traffic_spike()
+        .run(answer)
+        .notifications_on_time(at_least(percent(92)))
+        .assert_passes();
+}
+
+/// Login: someone is waiting for each code, and gives up if it is slow or never arrives.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_login() {
+    operate::traffic_spike()
+        .run(answer)
+        .slow_notifications(at_most(percent(25)))
+        .assert_passes();
 }
 
 #[test]

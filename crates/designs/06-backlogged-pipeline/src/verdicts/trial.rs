@@ -21,8 +21,8 @@ use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
 use judge::replay::Lab;
 use judge::{Bound, Percent};
-use sim::Time;
 use sim::parts::Merge;
+use sim::{Time, secs};
 
 /// A scenario and its pooled measurements.
 pub type Evidence = design_kit::experiment::Evidence<Measured>;
@@ -51,6 +51,31 @@ pub(crate) fn counts(e: &Evidence) -> Slice {
 /// The percentage of notifications sent before they expired.
 pub(crate) fn notifications_on_time(e: &Evidence) -> Percent {
     Percent::of(ratio(counts(e).on_time, counts(e).notifications))
+}
+
+/// The percentage of all notifications that weren't sent within 5 s. A median would miss both the discarded ones and a
+/// slow minority, so a policy could win it by making almost half of its customers wait.
+fn slow_notifications(e: &Evidence) -> f64 {
+    // The latencies include notifications that were sent late, which the on-time percentage doesn't.
+    let sent_on_time = share_sent_within(&e.totals, e.scenario.system.ttl);
+    if sent_on_time == 0.0 {
+        return 100.0;
+    }
+    100.0 - notifications_on_time(e).0 * share_sent_within(&e.totals, secs(5)) / sent_on_time
+}
+
+/// Of the notifications that were sent, the fraction that took at most `limit`. It bisects the latency quantiles.
+fn share_sent_within(totals: &Totals, limit: Time) -> f64 {
+    let (mut within, mut beyond) = (0.0, 1.0);
+    for _ in 0..20 {
+        let middle = f64::midpoint(within, beyond);
+        if totals.latency(middle) <= limit {
+            within = middle;
+        } else {
+            beyond = middle;
+        }
+    }
+    within
 }
 
 /// The percentage of invoices sent within 2 hours.
@@ -174,6 +199,21 @@ pub(crate) static NOTIFICATIONS_ON_TIME: Metric<Measured, Percent> = Metric {
     unit: "%",
     format: percentage_near_limit,
     phrase: "of notifications were on time",
+};
+
+static SLOW_NOTIFICATIONS: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "slow_notifications",
+        axis: Axis::Performance,
+        name: "notifications not sent within 5 s",
+        success_share: false,
+        ask: "when a new notification joins a long queue, how many messages does your policy send before it?",
+    },
+    measure: slow_notifications,
+    to_number: |value| value,
+    unit: "%",
+    format: |value, limit| percentage_near_limit(Percent(value), Percent(limit)),
+    phrase: "of notifications weren't sent within 5 s",
 };
 
 pub(crate) static INVOICES_WITHIN_SLO: Metric<Measured, Percent> = Metric {
@@ -305,4 +345,20 @@ design_kit::define_trial! {
 
     /// The median latency of the notifications that are sent, including late ones.
     fn median_latency(Bound<Time>) = MEDIAN_LATENCY;
+}
+
+impl Trial {
+    /// The percentage of notifications that take longer than 5 s, or are never sent.
+    pub fn slow_notifications(self, bound: Bound<Percent>) -> Self {
+        let bound = match bound {
+            Bound::AtMost(limit) => Bound::AtMost(limit.0),
+            Bound::AtLeast(limit) => Bound::AtLeast(limit.0),
+        };
+        Self(self.0.require(&SLOW_NOTIFICATIONS, bound))
+    }
+
+    /// Adds that percentage to the scorecard, with no limit, because the task lets a notification wait until it expires.
+    pub fn measure_slow_notifications(self) -> Self {
+        Self(self.0.record_cost(&SLOW_NOTIFICATIONS))
+    }
 }
