@@ -131,6 +131,27 @@ fn handles_unlucky_timing() {
     operate::unlucky_timings().run(answer).assert_passes();
 }
 
+/// Checkout: it shows shoppers a maintenance page from the first block or DNS change until every
+/// server has moved.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_checkout() {
+    operate::long_transaction()
+        .run(answer)
+        .switch_time(at_most(secs(5)))
+        .assert_passes();
+}
+
+/// Billing: someone has to reconcile each failed write by hand.
+#[test]
+#[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
+fn customer_billing() {
+    operate::long_transaction()
+        .run(answer)
+        .failed_writes(at_most(0))
+        .assert_passes();
+}
+
 #[test]
 #[ignore = "`cargo learn claim 19/operate` runs this after you commit a prediction"]
 fn measures_the_claim() {

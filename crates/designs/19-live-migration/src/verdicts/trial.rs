@@ -9,7 +9,7 @@ mod run;
 
 pub(crate) use handover::{Gap, Handover};
 pub use objectives::Trial;
-pub(crate) use objectives::{COST, CUTOVER_TIME, FAILED, MISSING, PAUSE, ROLLBACK_TIME};
+pub(crate) use objectives::{COST, CUTOVER_TIME, FAILED, MISSING, PAUSE, ROLLBACK_TIME, SWITCH_TIME};
 pub(crate) use run::Run;
 
 use crate::FOLDER;
@@ -139,7 +139,10 @@ impl Experiment for Measured {
 
     fn never_happened(e: &Evidence, objective: &Objective) -> Option<&'static str> {
         let phrase = first_true(&[
-            (*objective == CUTOVER_TIME, "never completed the cutover"),
+            (
+                *objective == CUTOVER_TIME || *objective == SWITCH_TIME,
+                "never completed the cutover",
+            ),
             (*objective == ROLLBACK_TIME, "never completed the rollback"),
         ]);
         phrase.filter(|_| e.run.as_ref().is_some_and(|run| run.never_met(objective)))

@@ -1,7 +1,7 @@
 //! Illustrates a failure with the steps that led to it, and failed writes with a chart as well.
 
 use super::describe::{code, database, field, servers, writes};
-use super::{COST, CUTOVER_TIME, FAILED, Gap, Handover, MISSING, PAUSE, Run};
+use super::{COST, CUTOVER_TIME, FAILED, Gap, Handover, MISSING, PAUSE, Run, SWITCH_TIME};
 use crate::model::policy::Step;
 use crate::model::system::{self, Command, Db, Ending, Entry, Fault, Part, RETRY_FOR, SERVERS, Sample, hours};
 use design_kit::example::{Draft, Event, Story, duration};
@@ -48,6 +48,17 @@ pub(crate) fn of(run: &Run, unmet: &Objective) -> Draft {
         return Draft::chart("Writes ran out of retries", story, |about| {
             rejections(about, run, sample.at)
         });
+    }
+    if *unmet == SWITCH_TIME
+        && let Some((began, ended)) = run.switch()
+    {
+        let mut story = steps(run, began, ended);
+        let text = format!(
+            "the last server moves, {} after the switch began",
+            duration(ended - began)
+        );
+        story.push(Event::failure(ended, text).on(RUNBOOK));
+        return Draft::story("The switch took too long", story);
     }
     let (title, (at, text)) = if *unmet == COST {
         let at = peak_of(|sample| sample.cost);

@@ -125,6 +125,21 @@ pub(crate) static PAUSE: Metric<Measured, Time> = Metric {
     phrase: "of pause in total",
 };
 
+pub(crate) static SWITCH_TIME: Metric<Measured, Time> = Metric {
+    objective: Objective {
+        key: "switch_time",
+        axis: Axis::Performance,
+        name: "switch time",
+        success_share: false,
+        ask: "between the first block or DNS change and the last server's move, what does your runbook wait for?",
+    },
+    measure: |e| time(e, Run::switch_time),
+    to_number: Time::as_secs,
+    unit: "s",
+    format: format_time,
+    phrase: "to switch every server",
+};
+
 pub(crate) static COST: Metric<Measured, u64> = Metric {
     objective: Objective {
         key: "cost",
@@ -152,6 +167,9 @@ design_kit::define_trial! {
 
     /// For how long writes are rejected, over all attempts. A second in which half are rejected counts as half.
     fn total_pause(Bound<Time>) = PAUSE;
+
+    /// The time from the first `Block(Source)` or `PointDns(Target)` until every server writes to the new database.
+    fn switch_time(Bound<Time>) = SWITCH_TIME;
 
     /// The dollars spent on the second database and any proxy.
     fn cost(Bound<u64>) = COST;

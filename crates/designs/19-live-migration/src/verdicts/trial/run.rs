@@ -1,6 +1,6 @@
 //! Finds the moments in a run that explain a failure.
 
-use super::{CUTOVER_TIME, ROLLBACK_TIME};
+use super::{CUTOVER_TIME, ROLLBACK_TIME, SWITCH_TIME};
 use crate::model::policy::{Side, Step};
 use crate::model::system::{
     BETWEEN_ATTEMPTS, Command, Db, Ending, Entry, Event, Fault, NORMAL_LAG, Outcome, Part, SERVERS, Sample, System,
@@ -28,13 +28,25 @@ impl Run {
         self.moved_at().filter(|_| self.used_before_copy().is_none())
     }
 
+    /// When the switch began, and when every server first wrote to the new database, if the cutover was completed.
+    pub(super) fn switch(&self) -> Option<(Time, Time)> {
+        self.cutover_time()?;
+        let moved = (self.samples.iter()).find(|sample| sample.writing_to(Db::New) == SERVERS)?;
+        Some((self.first(Event::SwitchBegan)?, moved.at))
+    }
+
+    /// Unlike the pause, this includes any wait for a long transaction while the source is open.
+    pub(super) fn switch_time(&self) -> Option<Time> {
+        self.switch().map(|(began, ended)| ended - began)
+    }
+
     pub(super) fn ended_without_moving(&self) -> bool {
         self.first(Event::Finished(Part::Cutover)).is_some() && self.moved_at().is_none()
     }
 
     /// Whether the objective is the time of a cutover or rollback that was never complete.
     pub(crate) fn never_met(&self, unmet: &Objective) -> bool {
-        (*unmet == CUTOVER_TIME && self.cutover_time().is_none())
+        ((*unmet == CUTOVER_TIME || *unmet == SWITCH_TIME) && self.cutover_time().is_none())
             || (*unmet == ROLLBACK_TIME && self.rollback_time().is_none())
     }
 
