@@ -1,6 +1,10 @@
 //! `cargo learn claim`: asks for a prediction about a passing answer, commits it and shows the measured value.
 
-use crate::check::{self, Compiled, Session};
+mod rerun;
+
+pub(crate) use rerun::rerun;
+
+use crate::check::{self, Compiled, Program, Session, Suite};
 use crate::scorecard;
 use anyhow::{Context, Result, anyhow, bail};
 use cli_support::term::{Tone, say};
@@ -10,6 +14,7 @@ use design_schema::scorecard::{CLAIM_TEST, Claim};
 use feedback::claim::{in_unit, outcome, parse_interval};
 use judge::report::Measurement;
 use judge::worksheet::Side;
+use std::path::Path;
 use workbook::claims::{Claims, Committed};
 use workbook::migrate;
 use workbook::progress::StepRecord;
@@ -29,6 +34,9 @@ pub(crate) struct Args {
     /// The high end of your 90% interval
     #[arg(allow_negative_numbers = true)]
     high: Option<String>,
+    /// Measure your current code in a committed claim's scenario; the claim and its points don't change
+    #[arg(long, conflicts_with = "low")]
+    rerun: bool,
 }
 
 /// How far a step's claim has got.
@@ -80,22 +88,24 @@ pub(crate) fn invitation(session: &Session, at: StepId) -> Result<String> {
     if !is_due(session, at)? {
         return Ok(String::new());
     }
-    let text = "Now or later, predict how your answer does in one new scenario:";
     let command = format!("cargo learn claim {}", session.catalogue.short(at));
-    Ok(session.term.hang("", 2, text) + &session.term.command("", 4, &command))
+    Ok(session
+        .term
+        .labelled_command("  Predict your result in one new scenario: ", &command))
 }
 
 /// `cargo learn claim`.
 pub(crate) fn claim(session: &Session, target: Option<Target>, args: &Args) -> Result<Outcome> {
+    if args.rerun {
+        return rerun::command(session, target);
+    }
     let Some(at) = choose_step(session, target)? else {
         let text = "No claim is due. A claim follows each choose or operate step that you solve.";
         say(&session.term.hang("", 0, text));
         return Ok(Outcome::Done);
     };
     let short = session.catalogue.short(at);
-    let Some(claim) = &session.catalogue.step(at).claim else {
-        bail!("{short} has no claim; only choose and operate steps have one");
-    };
+    let claim = declared(session, at)?;
     let first = committed(session, at)?;
     if first.is_none() && session.store.read()?.step(&session.catalogue.key(at)).solved.is_none() {
         say(&not_passing(session, at));
@@ -109,14 +119,14 @@ pub(crate) fn claim(session: &Session, target: Option<Target>, args: &Args) -> R
                 let text = "this claim is already committed, and only the first commit counts";
                 say(&session.term.hang(&format!("· {short}  "), 2, text));
             }
-            say(&stage.result(&first));
+            say(&(stage.result(&first) + &stage.rerun_invitation(None)));
         }
         (None, None) => say(&(stage.question() + &stage.instructions())),
         (None, Some(_)) if !matches!(target, Some(Target::Step(_))) => {
             bail!("a commit is final, so name the step in full, as in: cargo learn claim {short} LOW HIGH")
         }
         (None, Some((low, high))) => match stage.commit(low, high, &|| false)? {
-            Some(result) => say(&result),
+            Some(result) => say(&(result + &stage.rerun_invitation(None))),
             None => return Ok(Outcome::Failed),
         },
     }
@@ -130,21 +140,29 @@ pub(crate) fn question(session: &Session, at: StepId) -> Result<String> {
 
 /// Commits a claim that is due, and returns the result as text. If it cannot, it prints why and returns `None`.
 ///
-/// Once `stop` returns true, it commits nothing and returns `None`.
+/// Once `stop` returns true, it commits nothing and returns `None`. The result invites a rerun with `rerun_key`.
 pub(crate) fn commit(
     session: &Session,
     at: StepId,
     low: &str,
     high: &str,
+    rerun_key: &str,
     stop: &dyn Fn() -> bool,
 ) -> Result<Option<String>> {
-    with_stage(session, at, |stage| stage.commit(low, high, stop))
+    with_stage(session, at, |stage| {
+        let result = stage.commit(low, high, stop)?;
+        Ok(result.map(|result| result + &stage.rerun_invitation(Some(rerun_key))))
+    })
 }
 
 fn with_stage<T>(session: &Session, at: StepId, action: impl FnOnce(&Stage) -> Result<T>) -> Result<T> {
-    let claim = session.catalogue.step(at).claim.as_ref();
-    let claim = claim.context("this step has no claim")?;
+    let claim = declared(session, at)?;
     action(&Stage::new(session, at, claim, &scorecard::rivals(session, at)?)?)
+}
+
+fn declared(session: &Session, at: StepId) -> Result<&Claim> {
+    let (claim, short) = (session.catalogue.step(at).claim.as_ref(), session.catalogue.short(at));
+    claim.with_context(|| format!("{short} has no claim; only choose and operate steps have one"))
 }
 
 /// The named step, or else the first one whose claim is due.
@@ -221,7 +239,22 @@ impl<'a> Stage<'a> {
         let unit = &self.given.claim.unit;
         let interval =
             parse_interval(low, high, unit, self.claim.scale).map_err(|why| anyhow!("nothing was committed: {why}"))?;
-        let Some(measured) = self.measure(stop)? else {
+        let Some(program) = self.compile(stop)? else {
+            return Ok(None);
+        };
+        let passed = Suite::read(session, at)?.run(program.path(), stop)?.passed;
+        if stop() {
+            return Ok(None);
+        }
+        if !passed {
+            say(&not_passing(session, at));
+            return Ok(None);
+        }
+        let unmeasured = "Nothing was committed, because your answer could not be measured in the claim's scenario.";
+        let Some(measured) = self
+            .measure(program.path(), unmeasured, stop)
+            .context("nothing was committed")?
+        else {
             return Ok(None);
         };
         let claim = Committed {
@@ -236,39 +269,51 @@ impl<'a> Stage<'a> {
         Ok(Some(self.result(&first)))
     }
 
-    /// Measures the current answer, which must still pass. Otherwise says why, unless stopped, and returns `None`.
-    fn measure(&self, stop: &dyn Fn() -> bool) -> Result<Option<Measurement>> {
+    /// Returns `None` if stopped, or after printing the compile errors.
+    fn compile(&self, stop: &dyn Fn() -> bool) -> Result<Option<Program>> {
+        let notice = format!(
+            "· {}  compiling and measuring …\n",
+            self.session.catalogue.short(self.at)
+        );
+        say(&self.session.term.tone(Tone::Faint, &notice));
+        Ok(match check::compile(self.session, self.at, stop)? {
+            Compiled::Built(program) => Some(program),
+            Compiled::Failed(_) | Compiled::Stopped => None,
+        })
+    }
+
+    /// Runs the claim's scenario. Returns `None` if stopped, or after printing a failure and then `unmeasured`.
+    fn measure(&self, program: &Path, unmeasured: &str, stop: &dyn Fn() -> bool) -> Result<Option<Measurement>> {
         let (session, at) = (self.session, self.at);
         let (entry, short) = (session.catalogue.entry(at), session.catalogue.short(at));
-        let notice = format!("· {short}  compiling and measuring …\n");
-        say(&session.term.tone(Tone::Faint, &notice));
-        let Compiled::Built(program) = check::compile(session, at, stop)? else {
-            return Ok(None);
-        };
         let folder = session.workspace.exercise(&entry.folder);
-        let passed = runner::run_without_diagnosis(program.path(), &folder, stop)?.passed;
-        if stop() {
-            return Ok(None);
-        }
-        if !passed {
-            say(&not_passing(session, at));
-            return Ok(None);
-        }
         let arguments = [CLAIM_TEST, "--exact", "--ignored"];
-        let ran = runner::run(program.path(), &folder, &arguments, &[], runner::TIMEOUT, stop)?;
+        let ran = runner::run(program, &folder, &arguments, &[], runner::TIMEOUT, stop)?;
         if stop() {
             return Ok(None);
         }
         let finding = verdict::find_among(&ran, &entry.folder, &entry.test(at.step), &[CLAIM_TEST.into()]);
         if let Finding::Fails(failure) = finding {
             say(&verdict::render(&session.term, &short, &failure));
-            let text = "Nothing was committed, because your answer could not be measured in the claim's scenario.";
-            say(&format!("\n{}", session.term.hang("", 2, text)));
+            say(&format!("\n{}", session.term.hang("", 2, unmeasured)));
             return Ok(None);
         }
         let measurement = ran.verdicts.into_iter().find_map(|report| report.measurement);
-        let missing = || format!("nothing was committed: {CLAIM_TEST} reported no value; restore the step's test file");
+        let missing = || format!("{CLAIM_TEST} reported no value; restore the step's test file");
         measurement.with_context(missing).map(Some)
+    }
+
+    /// Follows a committed result. Without a `key`, it gives the command.
+    fn rerun_invitation(&self, key: Option<&str>) -> String {
+        let (term, short) = (&self.session.term, self.session.catalogue.short(self.at));
+        let text = "To try for a different result, edit your answer and";
+        match key {
+            Some(key) => term.hang("", 2, &format!("{text} press {key}.")),
+            None => {
+                term.hang("", 2, &format!("{text} rerun this scenario:"))
+                    + &term.command("", 4, &format!("cargo learn claim {short} --rerun"))
+            }
+        }
     }
 
     fn result(&self, claim: &Committed) -> String {

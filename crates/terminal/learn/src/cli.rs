@@ -4,7 +4,7 @@ mod args;
 
 use crate::check::{self, Comparisons, Session};
 use crate::reading::{self, PageKind};
-use crate::{board, calibration, claim, dispute, export, replay, report, solution};
+use crate::{board, calibration, claim, customers, dispute, export, replay, report, solution};
 use crate::{doctor, drill, hint, lab, list, races, reset, restore, show, watch, worksheet};
 use anyhow::{Result, bail};
 use args::{Cli, Command};
@@ -52,6 +52,9 @@ pub(crate) fn run() -> Result<Outcome> {
             session.and_then(|s| check::check(&s, resolve(&s, target)?, all, format, comparisons))
         }
         Command::Claim(args) => session.and_then(|s| claim::claim(&s, resolve(&s, args.target.clone())?, &args)),
+        Command::Customers(args) => {
+            session.and_then(|s| customers::customers(&s, resolve(&s, args.target.clone())?, &args))
+        }
         Command::Hint { target } => session.and_then(|s| hint::hint(&s, resolve(&s, target)?)),
         Command::Watch { target } => session.and_then(|s| watch::watch(&s, resolve(&s, target)?)),
         Command::Drill { command } => drill::run(&session?, command.unwrap_or_default()),
@@ -68,7 +71,7 @@ pub(crate) fn run() -> Result<Outcome> {
             race if races::is_target(&race) => races::reset(&s, &race),
             name => reset::reset(&s, s.target(&name)?),
         }),
-        Command::Restore { file } => restore::restore(&session?, &file),
+        Command::Restore { version } => restore::restore(&session?, &version),
         Command::Worksheet { target, import } => {
             session.and_then(|s| worksheet::worksheet(&s, s.target(&target)?.design(), import.as_deref()))
         }

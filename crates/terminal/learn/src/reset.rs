@@ -1,6 +1,7 @@
 //! `cargo learn reset`: restores starter files and backs up the learner's versions.
 
 use crate::check::Session;
+use crate::passing;
 use anyhow::{Context, Result};
 use cli_support::Outcome;
 use cli_support::files;
@@ -178,6 +179,8 @@ fn mark_unsolved(session: &Session, at: StepId) -> Result<bool> {
     if session.store.read()?.step(&key).solved.is_none() {
         return Ok(false);
     }
+    // The next answer to pass is a new start for the customers too.
+    passing::set_first_scores(session, at, Vec::new());
     session.store.update(|p| p.step_mut(&key).reset()).context(
         "the starter was restored, but the step is still recorded as solved; run the same command again to fix that",
     )?;

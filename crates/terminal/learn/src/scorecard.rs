@@ -3,12 +3,11 @@
 mod text;
 
 pub(crate) use feedback::scorecard::keep_best;
-pub(crate) use text::{render, summary};
+pub(crate) use text::{narrow_passes, render};
 
 use crate::check::Session;
 use anyhow::{Context, Result};
 use design_schema::comparisons::{COMPARISONS_FILE, Compared, Comparisons};
-use judge::{Report, price};
 use std::path::{Path, PathBuf};
 use workbook::steps::StepId;
 
@@ -21,24 +20,13 @@ pub(crate) fn rivals(session: &Session, at: StepId) -> Result<Vec<Compared>> {
     all.remove(session.catalogue.kind(at).word()).with_context(damaged)
 }
 
-/// What the answer that passed with these reports pays, if the step has a price.
-pub(crate) fn price(session: &Session, at: StepId, reports: &[Report]) -> Result<Option<String>> {
-    let Some(declared) = session.catalogue.step(at).price() else {
-        return Ok(None);
-    };
-    let design = design_folder(session, at);
-    let alternatives = price::read_alternatives(&design, session.catalogue.kind(at).word())
-        .ok()
-        .with_context(|| missing_or_damaged(session, &design.join(price::PRICES_FILE)))?;
-    Ok(price::text(&declared, reports, &alternatives))
-}
-
-fn design_folder(session: &Session, at: StepId) -> PathBuf {
+/// The folder with the design's manifest and generated results.
+pub(crate) fn design_folder(session: &Session, at: StepId) -> PathBuf {
     let designs = session.workspace.root.join("crates/designs");
     designs.join(&session.catalogue.entry(at).folder)
 }
 
-fn missing_or_damaged(session: &Session, path: &Path) -> String {
+pub(crate) fn missing_or_damaged(session: &Session, path: &Path) -> String {
     let shown = session.workspace.display_path(path);
     format!("{shown} is missing or damaged; restore it from git or a fresh download")
 }

@@ -208,17 +208,24 @@ pub(crate) fn still_to_do(session: &Session, at: StepId, failure: &Failure) -> R
 pub(crate) fn just_solved(session: &Session, at: StepId) -> String {
     let short = session.catalogue.short(at);
     let entry = session.catalogue.entry(at);
-    let line = match session.catalogue.kind(at) {
+    match session.catalogue.kind(at) {
         // A prediction has no solution, so point to the lab.
-        StepKind::Predict => format!(
-            "Now explore the lab at designs/{}/evaluate.html (`cargo book`), or in the terminal: cargo learn lab {}",
-            entry.folder,
-            entry.number()
-        ),
-        _ if !solution::is_available(session, at) => return String::new(),
-        _ => format!("Compare your answer with our solution and its reasoning: cargo learn solution {short}"),
-    };
-    session.term.hang("  ", 2, &line)
+        StepKind::Predict => {
+            let line = format!(
+                "Now explore the lab at designs/{}/evaluate.html (`cargo book`), or in the terminal: cargo learn lab {}",
+                entry.folder,
+                entry.number()
+            );
+            session.term.hang("  ", 2, &line)
+        }
+        _ if !solution::is_available(session, at) => String::new(),
+        _ => {
+            let command = format!("cargo learn solution {short}");
+            session
+                .term
+                .labelled_command("  Read our solution and its reasoning: ", &command)
+        }
+    }
 }
 
 /// Suggests what to do after a pass.

@@ -148,12 +148,6 @@ fn rerun(
     Ok(ran.verdicts.into_iter().find(|v| v.test == test && !v.passed))
 }
 
-/// The reports of the tests in `source`, in its order.
-pub fn reports_in_order(ran: &Ran, source: &str) -> Vec<Report> {
-    let report = |test: &String| ran.verdicts.iter().find(|v| v.test == *test).cloned();
-    tests_in_order(source).iter().filter_map(report).collect()
-}
-
 /// The number of passing tests according to the summary.
 fn passed_count(output: &str) -> Option<usize> {
     let (before, _) = runner::summary(output)?.split_once(" passed")?;

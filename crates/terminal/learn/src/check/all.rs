@@ -5,7 +5,8 @@
 
 use super::bar::Bar;
 use super::builds::{self, Builds, Name};
-use super::{Session, State, StepResult, compile_error, lines, real_clock, record};
+use super::{Program, Session, State, StepResult, Suite, compile_error, lines, real_clock, record};
+use crate::passing;
 use anyhow::{Context, Result, bail};
 use cli_support::term::say;
 use design_schema::manifest::StepKind;
@@ -16,8 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
-use workbook::build::Executable;
-use workbook::runner::{self, Ran};
+use workbook::runner::Ran;
 use workbook::steps::{StepId, Target};
 use workbook::verdict;
 use workbook::worksheet::{self, WorksheetFile};
@@ -60,13 +60,17 @@ pub(crate) fn judge_until(
         .filter(|(_, results)| results.is_none())
         .map(|(at, _)| *at)
         .collect();
+    let answers = Vec::from_iter(to_run.iter().map(|at| passing::current_text(session, *at)));
     let Some(builds) = compile(session, &to_run, stop)? else {
         return Ok(None);
     };
     let mut programs = Vec::new();
-    for at in to_run {
+    for (at, answer) in to_run.into_iter().zip(answers) {
         match builds.programs.get(&name(session, at)) {
-            Some(program) => programs.push((at, program.clone())),
+            Some(executable) => {
+                let program = Program::new(session, at, executable.clone(), answer);
+                programs.push((at, Suite::read(session, at)?, program));
+            }
             None => {
                 let place = steps.iter().position(|a| *a == at).expect("it came from there");
                 results[place] = Some(compile_failure(session, at, &builds));
@@ -87,13 +91,24 @@ pub(crate) fn judge_until(
         .collect();
 
     let recorded = record(session, &mut all, &sheets);
-    say(&lines::all(session, &all));
+    say(&(lines::all(session, &all) + &restore_advice(session, &all, &builds)));
     recorded.context("the verdicts are valid, but your progress could not be saved")?;
     Ok(Some(all))
 }
 
+/// How to get back the passing answer of each solved step that an edit has broken.
+fn restore_advice(session: &Session, all: &[StepResult], builds: &Builds) -> String {
+    let broken = Vec::from_iter(all.iter().flat_map(|judged| match judged.state {
+        State::Fails | State::NotWritten => vec![judged.at],
+        State::DoesNotCompile => compile_error::broken_steps(session, judged.at, errors(session, judged.at, builds)),
+        State::Passes | State::NotCommitted | State::Unreadable => Vec::new(),
+    }));
+    let steps = session.catalogue.all().filter(|at| broken.contains(at));
+    steps.map(|at| passing::restore_advice(session, at)).collect()
+}
+
 /// Identifies a step's test executable.
-pub(super) fn name(session: &Session, at: StepId) -> Name {
+fn name(session: &Session, at: StepId) -> Name {
     let entry = session.catalogue.entry(at);
     (entry.folder.clone(), entry.test(at.step))
 }
@@ -173,15 +188,20 @@ fn compile(session: &Session, steps: &[StepId], stop: &dyn Fn() -> bool) -> Resu
 
 /// The result for a step whose exercise did not compile.
 fn compile_failure(session: &Session, at: StepId, builds: &Builds) -> StepResult {
-    let (folder, _) = name(session, at);
-    let places = builds.errors.get(&folder).map_or(&[][..], Vec::as_slice);
+    let places = errors(session, at, builds);
     StepResult::not_run(at, State::DoesNotCompile, compile_error::note(session, at, places))
+}
+
+/// Where the errors in a step's exercise are.
+fn errors<'a>(session: &Session, at: StepId, builds: &'a Builds) -> &'a [String] {
+    let folder = &session.catalogue.entry(at).folder;
+    builds.errors.get(folder).map_or(&[], Vec::as_slice)
 }
 
 /// Runs the executables with one worker per CPU. Returns `None` if stopped.
 fn run(
     session: &Session,
-    programs: &[(StepId, Executable)],
+    programs: &[(StepId, Suite, Program)],
     diagnose: bool,
     stop: &dyn Fn() -> bool,
 ) -> Result<Option<Vec<StepResult>>> {
@@ -199,14 +219,13 @@ fn run(
         for _ in 0..workers {
             let (send, next, stopped) = (send.clone(), &next, &stopped);
             scope.spawn(move || {
-                while let Some((i, (at, program))) = {
+                while let Some((i, (_, suite, program))) = {
                     let i = next.fetch_add(1, Ordering::SeqCst);
                     programs.get(i).map(|p| (i, p))
                 } {
                     let started = Instant::now();
-                    let folder = session.workspace.exercise(&session.catalogue.entry(*at).folder);
                     let ended = || stopped.load(Ordering::SeqCst);
-                    let ran = runner::run_without_diagnosis(program.path(), &folder, &ended);
+                    let ran = suite.run(program.path(), &ended);
                     if ended() || send.send((i, ran, started.elapsed())).is_err() {
                         return;
                     }
@@ -233,11 +252,11 @@ fn run(
         }
     })?;
     let mut judged = Vec::new();
-    for ((at, program), ran) in programs.iter().zip(all) {
+    for ((at, suite, program), ran) in programs.iter().zip(all) {
         let Some((ran, duration)) = ran.filter(|_| !stop()) else {
             return Ok(None);
         };
-        let mut result = StepResult::of_run(session, *at, &ran, duration)?;
+        let mut result = StepResult::of_run(*at, suite, program, &ran, duration);
         if let Some(failure) = result.failure.as_mut().filter(|_| diagnose) {
             let exercise = session.workspace.exercise(&session.catalogue.entry(*at).folder);
             verdict::diagnose(failure, program.path(), &exercise, stop)?;

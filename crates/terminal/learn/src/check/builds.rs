@@ -1,12 +1,15 @@
 //! Compiles the tests of one or many steps in a single cargo run, and attributes compiler errors to exercises.
 
+use super::Session;
 use super::bar::Bar;
+use crate::passing;
 use anyhow::{Result, bail};
 use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::IsTerminal;
 use std::path::Path;
 use workbook::build::{Build, Executable, Message, Output, Span};
+use workbook::steps::StepId;
 use workbook::workspace::Workspace;
 
 /// Identifies a test executable by exercise folder and test name.
@@ -20,22 +23,43 @@ pub(super) struct Builds {
     pub(super) errors: BTreeMap<String, Vec<String>>,
 }
 
+/// A step's compiled tests.
+pub(crate) struct Program {
+    executable: Executable,
+    /// The Rust answer that was compiled, if that is known. The file may be saved again while the tests run.
+    pub(super) answer: Option<String>,
+}
+
+impl Program {
+    /// `before` is the answer's text before the build. If it has changed, either version may have been compiled.
+    pub(super) fn new(session: &Session, at: StepId, executable: Executable, before: Option<String>) -> Program {
+        let answer = passing::current_text(session, at).filter(|now| Some(now) == before.as_ref());
+        Program { executable, answer }
+    }
+
+    pub(crate) fn path(&self) -> &Path {
+        self.executable.path()
+    }
+}
+
 /// The result of compiling one step.
 pub(crate) enum Compiled {
-    Built(Executable),
+    Built(Program),
     /// The location of the first error in each file. The diagnostics have been printed.
     Failed(Vec<String>),
     Stopped,
 }
 
-/// Compiles one step's tests, calling `progress` regularly.
-pub(super) fn build_one(
-    workspace: &Workspace,
-    package: &str,
-    (folder, test): &Name,
+/// Compiles a step's tests, calling `progress` regularly. It prints only the compiler's diagnostics.
+pub(crate) fn build_one(
+    session: &Session,
+    at: StepId,
     progress: &dyn Fn(),
     stop: &dyn Fn() -> bool,
 ) -> Result<Compiled> {
+    let (workspace, entry) = (&session.workspace, session.catalogue.entry(at));
+    let (package, folder, test) = (entry.manifest.slug.as_str(), &entry.folder, &entry.test(at.step));
+    let answer = passing::current_text(session, at);
     let arguments = [
         "test",
         "--no-run",
@@ -55,7 +79,7 @@ pub(super) fn build_one(
         return Ok(Compiled::Stopped);
     };
     match (output.success, output.executable(test)) {
-        (true, Some(executable)) => Ok(Compiled::Built(executable)),
+        (true, Some(executable)) => Ok(Compiled::Built(Program::new(session, at, executable, answer))),
         (false, _) if output.finished() => Ok(Compiled::Failed(
             Builds::of(&output).errors.remove(folder).unwrap_or_default(),
         )),

@@ -1,6 +1,7 @@
 //! Explains which step a compile error belongs to.
 
 use super::Session;
+use crate::passing;
 use std::path::Path;
 use workbook::steps::StepId;
 
@@ -32,6 +33,19 @@ pub(super) fn why_blocked(session: &Session, at: StepId, places: &[String]) -> O
     let elsewhere = !places.is_empty() && !places.iter().any(|p| belongs(session, at, p));
     let short = session.catalogue.short(at);
     elsewhere.then(|| format!("cargo compiles the whole crate, so fix that before checking {short}"))
+}
+
+/// How to get back the passing answer of each step that has an error, which need not be the step being checked.
+pub(crate) fn restore_advice_for_errors(session: &Session, at: StepId, places: &[String]) -> String {
+    let advice = |step| passing::restore_advice(session, step);
+    broken_steps(session, at, places).into_iter().map(advice).collect()
+}
+
+/// The steps that the errors are in, or else `at`.
+pub(super) fn broken_steps(session: &Session, at: StepId, places: &[String]) -> Vec<StepId> {
+    let has_error = |step: &StepId| places.iter().any(|place| belongs(session, *step, place));
+    let steps = Vec::from_iter(session.catalogue.of_design(at.design).filter(has_error));
+    if steps.is_empty() { vec![at] } else { steps }
 }
 
 /// Whether a location is in the step's answer or its tests.

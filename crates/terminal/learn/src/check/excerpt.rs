@@ -1,6 +1,6 @@
 //! The first lines that an answer printed, and the command that shows the rest.
 
-use super::{Session, StepResult};
+use super::{Session, StepResult, Suite};
 use anyhow::Result;
 use cli_support::term::{Term, Tone};
 use cli_support::text::visible;
@@ -11,7 +11,6 @@ use std::time::Duration;
 use workbook::build::sources;
 use workbook::runner::{self, Printed};
 use workbook::steps::StepId;
-use workbook::verdict;
 
 const MAX_LINES: usize = 8;
 /// In characters.
@@ -38,8 +37,11 @@ impl OutputSearch {
         }
         let Some(failure) = &result.failure else {
             // The check has only just read this file.
-            let source = workbook::read_text(&folder.join(entry.tests(at.step))).ok()?;
-            let tests = verdict::tests_in_order(&source).into_iter().map(|test| (test, None));
+            let tests = Suite::read(session, at)
+                .ok()?
+                .tests
+                .into_iter()
+                .map(|test| (test, None));
             return Some(OutputSearch { at, tests: tests.collect() });
         };
         let shown = &failure.verdict;

@@ -9,19 +9,23 @@ mod excerpt;
 mod json;
 mod junit;
 mod lines;
+mod pass;
 mod real_clock;
 mod record;
 mod result;
 mod run;
+mod suite;
 
 pub(crate) use all::judge_until;
-pub(crate) use builds::Compiled;
+pub(crate) use builds::{Compiled, Program, build_one};
 pub(crate) use commit::{Draft, Predictions};
+pub(crate) use compile_error::restore_advice_for_errors;
 pub(crate) use excerpt::{Excerpt, OutputSearch};
 pub(crate) use result::StepResult;
 pub(crate) use run::{Run, passes};
+pub(crate) use suite::Suite;
 
-use crate::{claim, lab, reveal, show};
+use crate::{claim, lab, passing, reveal, show};
 use anyhow::{Context, Result};
 use cli_support::Outcome;
 use cli_support::term::{self, Term, Tone, say};
@@ -110,15 +114,20 @@ impl Session {
         Ok(match design {
             Some(design) => first_of(design),
             None => {
-                let last = self
-                    .catalogue
-                    .all()
-                    .find(|at| Some(self.catalogue.key(*at).as_str()) == progress.last());
+                let last = self.last_step()?;
                 last.filter(open)
                     .or_else(|| last.and_then(|at| first_of(at.design)))
                     .or_else(|| self.catalogue.all().find(open))
             }
         })
+    }
+
+    /// The step that was worked on last.
+    pub(crate) fn last_step(&self) -> Result<Option<StepId>> {
+        let (progress, catalogue) = (self.store.read()?, &self.catalogue);
+        Ok(catalogue
+            .all()
+            .find(|at| Some(catalogue.key(*at).as_str()) == progress.last()))
     }
 
     /// The next unsolved step, wrapping around at the end.
@@ -209,6 +218,12 @@ fn in_order(
     Ok(all)
 }
 
+/// Checks one Rust step and shows the verdict, but not the next task. Returns whether it passes.
+pub(crate) fn check_alone(session: &Session, at: StepId) -> Result<bool> {
+    let judged = judge_step(session, at, Format::Human, Comparisons::BehindFlag, &|| false)?;
+    Ok(judged.is_some_and(|judged| judged.state == State::Passes))
+}
+
 /// Checks one step, shows the verdict and also returns its scorecard, which `scorecard_key` should show.
 ///
 /// Committing a worksheet, and what comes after a pass, are left to the caller.
@@ -244,17 +259,11 @@ pub(crate) fn compile(session: &Session, at: StepId, stop: &dyn Fn() -> bool) ->
         let line = session.term.hang(&format!("· {short}  "), 2, &text);
         say(&session.term.tone(Tone::Faint, &line));
     };
-    let built = build(session, at, &progress, stop)?;
+    let built = build_one(session, at, &progress, stop)?;
     if let Compiled::Failed(places) = &built {
-        say(&does_not_compile(session, at, places));
+        say(&(does_not_compile(session, at, places) + &restore_advice_for_errors(session, at, places)));
     }
     Ok(built)
-}
-
-/// Compiles a step's tests, printing only the compiler's diagnostics.
-pub(crate) fn build(session: &Session, at: StepId, progress: &dyn Fn(), stop: &dyn Fn() -> bool) -> Result<Compiled> {
-    let package = &session.catalogue.entry(at).manifest.slug;
-    builds::build_one(&session.workspace, package, &all::name(session, at), progress, stop)
 }
 
 /// The headline for a step with compile errors at `places`.
@@ -303,7 +312,11 @@ fn judge_step(
         Some(Err(error)) => say(&note(session, &error)),
         Some(Ok(None)) | None => {}
     };
-    let (scorecard, trade_off) = (run.scorecard(session), run.trade_off(session));
+    let scorecard = run.scorecard(session);
+    if run.result.failure.is_none() {
+        pass::show(session, &run.result, program.path(), format, stop);
+        pass::offer_scorecard(session, at, &scorecard, comparisons);
+    }
     let Run { result: mut judged, recorded, .. } = run;
     if let Some(failure) = &mut judged.failure {
         if failure.verdict.kind == judge::Kind::Todo {
@@ -343,6 +356,10 @@ fn judge_step(
             }
         }
         show_output();
+        let advice = passing::restore_advice(session, at);
+        if !advice.is_empty() {
+            say(&format!("\n{advice}"));
+        }
         recorded.context("the verdict is valid, but your progress could not be saved")?;
         if judged.counted && judged.attempts > 1 {
             let text = format!(
@@ -353,29 +370,6 @@ fn judge_step(
             say(&format!("\n{}", session.term.tone(Tone::Faint, &line)));
         }
     } else {
-        say(&passed_line(session, &judged));
-        for line in &judged.observed {
-            say(&session.term.hang("", 2, line));
-        }
-        if !scorecard.is_empty() {
-            let text = match comparisons {
-                Comparisons::Shown => trade_off + &scorecard,
-                Comparisons::BehindFlag => {
-                    let command = format!("cargo learn check {short} --scorecard");
-                    trade_off
-                        + &session
-                            .term
-                            .labelled_command("  Compare with other answers: ", &command)
-                }
-                Comparisons::BehindKey(key) => {
-                    trade_off
-                        + &session
-                            .term
-                            .hang("", 2, &format!("To compare with other answers, press {key}."))
-                }
-            };
-            say(&format!("\n{text}"));
-        }
         show_output();
         if format == Format::Human && session.catalogue.kind(at) == StepKind::Predict {
             say(&reveal::section(session, entry, stop));

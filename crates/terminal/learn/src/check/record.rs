@@ -1,7 +1,7 @@
 //! Saves check results and worksheet commits to the progress file.
 
 use super::{Session, State, StepResult};
-use crate::{last_check, scorecard};
+use crate::{last_check, passing, scorecard};
 use anyhow::Result;
 use cli_support::clock;
 use cli_support::files;
@@ -10,8 +10,19 @@ use std::collections::BTreeMap;
 use workbook::progress::{Best, Progress};
 use workbook::steps::Entry;
 
-/// Records results and any new commits in `sheets` in one update. Unwritten or uncompilable answers are not attempts.
+/// Records results and any new commits in `sheets`, and keeps the text of each answer that passes.
 pub(super) fn record(session: &Session, all: &mut [StepResult], sheets: &BTreeMap<String, Sheet>) -> Result<()> {
+    update_progress(session, all, sheets)?;
+    for judged in all.iter().filter(|judged| judged.state == State::Passes) {
+        if let Some(text) = &judged.answer {
+            passing::set_text(session, judged.at, text);
+        }
+    }
+    Ok(())
+}
+
+/// Makes at most one update. Unwritten or uncompilable answers are not attempts.
+fn update_progress(session: &Session, all: &mut [StepResult], sheets: &BTreeMap<String, Sheet>) -> Result<()> {
     let progress = session.store.read()?;
     let counts = |j: &StepResult| matches!(j.state, State::Passes | State::Fails);
     let new_sheet = |p: &Progress, folder: &str| p.design(folder).committed.is_none();

@@ -1,14 +1,13 @@
 //! The result of checking one step.
 
-use super::Session;
-use anyhow::Result;
+use super::{Program, Suite};
 use cli_support::term::{Term, Tone};
 use judge::Report;
 use judge::verdict::Kind;
 use std::time::Duration;
 use workbook::runner::Ran;
 use workbook::steps::StepId;
-use workbook::verdict::{self, Failure, Finding};
+use workbook::verdict::{Failure, Finding};
 
 /// The state of one step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -76,6 +75,8 @@ pub(crate) struct StepResult {
     pub(crate) failure: Option<Box<Failure>>,
     /// Every test's report, in source order.
     pub(crate) reports: Vec<Report>,
+    /// The Rust answer that was judged, if that is known.
+    pub(super) answer: Option<String>,
     /// The scorecard as text, once a single step has been checked and shown.
     pub(crate) scorecard: String,
     /// Why the tests did not run.
@@ -86,11 +87,9 @@ pub(crate) struct StepResult {
 
 impl StepResult {
     /// The result for a step whose tests ran, with every test's report.
-    pub(super) fn of_run(session: &Session, at: StepId, ran: &Ran, duration: Duration) -> Result<StepResult> {
-        let entry = session.catalogue.entry(at);
-        let source = workbook::read_text(&session.workspace.exercise(&entry.folder).join(entry.tests(at.step)))?;
-        let finding = verdict::find(ran, &entry.folder, &entry.test(at.step), &source);
-        Ok(StepResult { reports: verdict::reports_in_order(ran, &source), ..StepResult::of(at, finding, duration) })
+    pub(super) fn of_run(at: StepId, suite: &Suite, program: &Program, ran: &Ran, duration: Duration) -> StepResult {
+        let (reports, answer) = (suite.reports(ran), program.answer.clone());
+        StepResult { reports, answer, ..StepResult::of(at, suite.finding(ran), duration) }
     }
 
     /// The result that a finding describes.
@@ -126,6 +125,7 @@ impl StepResult {
             observed: Vec::new(),
             failure: None,
             reports: Vec::new(),
+            answer: None,
             scorecard: String::new(),
             note,
             duration: Duration::ZERO,

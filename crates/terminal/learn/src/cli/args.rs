@@ -1,6 +1,6 @@
 //! The command-line grammar. Doc comments here become the `--help` text.
 
-use crate::{board, check, claim, drill, lab, list, reading, replay, report};
+use crate::{board, check, claim, customers, drill, lab, list, reading, replay, report};
 use clap::{Args, Parser, Subcommand};
 use std::ffi::OsString;
 use std::path::PathBuf;
@@ -78,9 +78,16 @@ If the input or the output is redirected, it doesn't ask.")]
 
     /// After a choose or operate step passes, predict how your answer does in one new scenario
     #[command(after_help = "Examples:
-  cargo learn claim 02/operate          show the question
-  cargo learn claim 02/operate 40 80    commit a 90% interval, and see the result")]
+  cargo learn claim 02/operate           show the question
+  cargo learn claim 02/operate 40 80     commit a 90% interval, and see the result
+  cargo learn claim 02/operate --rerun   after that, measure your current code in the same scenario")]
     Claim(claim::Args),
+
+    /// Check a step, and see which of its two optional customers your answer satisfies
+    #[command(after_help = "Examples:
+  cargo learn customers 06/operate
+  cargo learn customers 06/operate --view   which one we would serve, and why")]
+    Customers(customers::Args),
 
     /// Show the next hint: first a question, then the idea, then the solution in words (asks before that one)
     #[command(after_help = "Examples:
@@ -170,13 +177,15 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
         target: String,
     },
 
-    /// Put back a version that was saved in an exercise's kept/ folder
+    /// Put back a step's latest passing answer, or a version from kept/; the version that it replaces is saved there
     #[command(after_help = "Examples:
+  cargo learn restore 02/operate
   cargo learn restore exercises/02-fan-out-search/kept/worksheet.1.toml
   cargo learn restore exercises/races/kept/leases_1.1.rs")]
     Restore {
-        /// The saved version
-        file: PathBuf,
+        /// A step, or a numbered file in an exercise's kept/ folder
+        #[arg(value_name = "NN/step|FILE")]
+        version: PathBuf,
     },
 
     /// Show the status of a design's worksheet, or import one exported from the book

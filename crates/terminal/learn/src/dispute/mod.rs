@@ -2,7 +2,7 @@
 
 mod scrub;
 
-use crate::check::{self, Compiled, Session};
+use crate::check::{self, Compiled, Session, Suite};
 use crate::git;
 use anyhow::{Context, Result};
 use cli_support::Outcome;
@@ -44,13 +44,12 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
             return Ok(Outcome::Failed);
         }
     }
-    let Some(ran) = run_tests(session, at)? else {
+    let suite = Suite::read(session, at)?;
+    let Some(ran) = run_tests(session, at, &suite)? else {
         return Ok(Outcome::Failed);
     };
-    let test = entry.test(at.step);
     let exercise = session.workspace.exercise(&entry.folder);
-    let source = workbook::read_text(&exercise.join(entry.tests(at.step)))?;
-    let finding = verdict::find(&ran, &entry.folder, &test, &source);
+    let finding = suite.finding(&ran);
     if let Finding::Fails(failure) = &finding
         && matches!(failure.verdict.kind, Kind::Todo | Kind::Uncommitted)
     {
@@ -89,8 +88,7 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
 }
 
 /// Compiles the step and runs its tests. Returns `None` on a compile error.
-fn run_tests(session: &Session, at: StepId) -> Result<Option<Ran>> {
-    let entry = session.catalogue.entry(at);
+fn run_tests(session: &Session, at: StepId, suite: &Suite) -> Result<Option<Ran>> {
     let short = session.catalogue.short(at);
     let line = |text: String| say(&session.term.tone(Tone::Faint, &text));
     line(format!(
@@ -99,8 +97,7 @@ fn run_tests(session: &Session, at: StepId) -> Result<Option<Ran>> {
     let Compiled::Built(program) = check::compile(session, at, &|| false)? else {
         return Ok(None);
     };
-    let folder = session.workspace.exercise(&entry.folder);
-    runner::run(program.path(), &folder, &[], &[], runner::DIAGNOSIS_TIMEOUT, &|| false).map(Some)
+    suite.run_with_diagnosis(program.path()).map(Some)
 }
 
 /// The contents of a dispute report.

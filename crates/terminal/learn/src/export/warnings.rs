@@ -1,12 +1,14 @@
-//! Lists the work that will, or may, earn no points in the designs and drills that were started.
+//! Lists the work that will, or may, earn no points in the designs and drills that were started, and warns
+//! about each solved step whose exported answer is not the one that passed.
 
 use crate::check::Session;
-use crate::{claim, last_check};
+use crate::{claim, last_check, passing};
+use cli_support::term::Tone;
 use design_schema::manifest::StepKind;
 use std::collections::BTreeMap;
 use std::path::Path;
 use workbook::drills;
-use workbook::progress::StepRecord;
+use workbook::progress::{Progress, StepRecord};
 use workbook::steps::StepId;
 use workbook::worksheet::WorksheetFile;
 
@@ -44,6 +46,41 @@ impl Warning {
 pub(super) fn text(session: &Session, started_drills: &[&str]) -> String {
     // An export must work without a readable progress file.
     let progress = session.store.read().unwrap_or_default();
+    let alert = |at| Some((at, alert(session, at, &progress.step(&session.catalogue.key(at)))?));
+    let (at_risk, alerts): (Vec<StepId>, String) = session.catalogue.all().filter_map(alert).unzip();
+    unfinished(session, &progress, started_drills, &at_risk) + &alerts
+}
+
+/// The warning for a solved Rust step that now fails, or that has been edited since it passed.
+fn alert(session: &Session, at: StepId, record: &StepRecord) -> Option<String> {
+    if record.solved.is_none() || session.catalogue.kind(at) == StepKind::Predict {
+        return None;
+    }
+    let (term, short) = (&session.term, session.catalogue.short(at));
+    let is_unchecked = last_check::is_outdated(&session.workspace, &session.answer_path(at));
+    let problem = if record.now_failing && !is_unchecked {
+        "was solved, but the answer in this export fails, so it may earn no points."
+    } else if passing::is_edited(session, at).unwrap_or(is_unchecked) {
+        "has been edited since it passed. If the answer in this export fails, it may earn no points."
+    } else {
+        return None;
+    };
+    let head = format!(
+        "{} {} ",
+        term.tone(Tone::Bad, "warning:"),
+        term.tone(Tone::Strong, &short)
+    );
+    Some(format!(
+        "\n{}{}{}{}",
+        term.hang(&head, 2, problem),
+        term.labelled_command("  To check it: ", &format!("cargo learn check {short}")),
+        passing::restore_advice(session, at),
+        term.hang("", 2, "If you change the answer, export again.")
+    ))
+}
+
+/// The general list. It leaves out the verdicts of the steps that are `at_risk`, which have their own warnings.
+fn unfinished(session: &Session, progress: &Progress, started_drills: &[&str], at_risk: &[StepId]) -> String {
     let catalogue = &session.catalogue;
     let mut warnings: BTreeMap<Warning, Vec<String>> = BTreeMap::new();
     for design in 0..catalogue.entries.len() {
@@ -61,6 +98,7 @@ pub(super) fn text(session: &Session, started_drills: &[&str]) -> String {
                     claim::status(session, at, &record(at)),
                     Ok(None | Some(claim::Status::Committed(_)))
                 );
+            let warning = warning.filter(|_| !at_risk.contains(&at));
             for warning in warning.into_iter().chain(lacks_claim.then_some(Warning::NoClaim)) {
                 warnings.entry(warning).or_default().push(catalogue.short(at));
             }

@@ -1,7 +1,7 @@
 //! Records a replay: builds the step, chooses a test, runs it with the seed and reads its output.
 
 use super::Args;
-use crate::check::{self, Compiled, Session};
+use crate::check::{self, Compiled, Session, Suite};
 use crate::{scorecard, show};
 use anyhow::{Context, Result, bail};
 use cli_support::files;
@@ -14,7 +14,7 @@ use judge::{Report, Verdict};
 use std::path::Path;
 use workbook::runner::{self, Ran};
 use workbook::steps::StepId;
-use workbook::verdict::{self, Finding, tests_in_order};
+use workbook::verdict::{self, Finding};
 
 /// The data behind a replay page.
 pub(super) struct Recording {
@@ -33,20 +33,19 @@ impl Recording {
     }
 }
 
-/// The names of a step's tests, in the order of the file.
-fn tests(session: &Session, at: StepId) -> Result<Vec<String>> {
-    let entry = session.catalogue.entry(at);
-    let file = session.workspace.exercise(&entry.folder).join(entry.tests(at.step));
-    let tests = tests_in_order(&workbook::read_text(&file)?);
-    if tests.is_empty() {
+/// A step's tests, of which there is at least one.
+fn suite(session: &Session, at: StepId) -> Result<Suite> {
+    let (entry, suite) = (session.catalogue.entry(at), Suite::read(session, at)?);
+    if suite.tests.is_empty() {
+        let file = session.workspace.exercise(&entry.folder).join(entry.tests(at.step));
         bail!("{} has no tests", session.workspace.display_path(&file));
     }
-    Ok(tests)
+    Ok(suite)
 }
 
 /// Rejects an unknown test name.
 pub(super) fn validate_test_name(session: &Session, at: StepId, test: Option<&str>) -> Result<()> {
-    let tests = tests(session, at)?;
+    let tests = suite(session, at)?.tests;
     let Some(name) = test.filter(|name| !tests.iter().any(|t| t == name)) else {
         return Ok(());
     };
@@ -66,19 +65,14 @@ pub(super) fn record(session: &Session, at: StepId, args: &Args) -> Result<Optio
     let Compiled::Built(program) = check::compile(session, at, &|| false)? else {
         return Ok(None);
     };
-    let tests = tests(session, at)?;
-    let entry = session.catalogue.entry(at);
-    let folder = session.workspace.exercise(&entry.folder);
-    let run_all = || runner::run_without_diagnosis(program.path(), &folder, &|| false);
-    let must_choose = args.test.is_none() && tests.len() > 1;
-    let all = must_choose.then(run_all).transpose()?;
+    let suite = suite(session, at)?;
     let outcome = match &args.test {
         Some(test) => run_test(session, at, program.path(), test, args.seed)?,
-        None => run_default_test(session, at, program.path(), &tests, all.as_ref(), args.seed)?,
+        None => run_default_test(session, at, program.path(), &suite, args.seed)?,
     };
     if outcome.is_without_run() {
         let test = &outcome.verdict.test;
-        let others: Vec<&str> = tests.iter().map(String::as_str).filter(|t| t != test).collect();
+        let others: Vec<&str> = suite.tests.iter().map(String::as_str).filter(|t| t != test).collect();
         bail!(
             "{test} has no single run to replay; run `cargo learn check {short}` for its verdict, or use --test with one of: {}",
             others.join(", ")
@@ -91,17 +85,17 @@ pub(super) fn record(session: &Session, at: StepId, args: &Args) -> Result<Optio
     Ok(Some(outcome.recording(args.seed)))
 }
 
-/// Replays the first test that failed in `all`, or else the step's featured test.
+/// Replays the first test that fails, or else the step's featured test.
 fn run_default_test(
     session: &Session,
     at: StepId,
     program: &Path,
-    tests: &[String],
-    all: Option<&Ran>,
+    suite: &Suite,
     seed: Option<u64>,
 ) -> Result<Outcome> {
-    let entry = session.catalogue.entry(at);
-    let finding = all.map(|ran| verdict::find_among(ran, &entry.folder, &entry.test(at.step), tests));
+    let tests = &suite.tests;
+    let all = (tests.len() > 1).then(|| suite.run(program, &|| false)).transpose()?;
+    let finding = all.map(|ran| suite.finding(&ran));
     let Some(Finding::Fails(failure)) = finding else {
         let featured = featured_test(session, at)?.filter(|test| tests.contains(test));
         return run_test(session, at, program, featured.as_ref().unwrap_or(&tests[0]), seed);

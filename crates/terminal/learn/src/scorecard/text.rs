@@ -37,12 +37,13 @@ pub(crate) fn render(
     out + &list(term, "Compared with your earlier passes", &personal_bests(&rows, best)) + "\n"
 }
 
-/// What the answer pays, and any limit that it narrowly missed.
-pub(crate) fn summary(term: &Term, price: &str, reports: &[Report]) -> String {
+/// The limits that a passing answer met only within the noise.
+pub(crate) fn narrow_passes(term: &Term, reports: &[Report]) -> String {
     let rows = rows(reports);
     let line = |row: &Row| format!("{}: {}, limit {}", row.measure(), row.result.value_text, row.limit());
     let narrow = rows.iter().filter(|row| row.result.is_within_noise());
-    term.hang("", 2, price) + &list(term, "Passed narrowly", &Vec::from_iter(narrow.map(line))) + "\n"
+    let list = list(term, "Passed narrowly", &Vec::from_iter(narrow.map(line)));
+    list.trim_start_matches('\n').to_owned()
 }
 
 /// One line per objective, grouped by scenario. Shows the rivals' values if they fit, and otherwise only the symbols.

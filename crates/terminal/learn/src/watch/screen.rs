@@ -256,6 +256,9 @@ impl Screen<'_> {
             (Some(Command::Hint), _) => self.show_hints()?,
             (Some(Command::Read(kind)), _) => self.toggle_page(kind)?,
             (Some(Command::Reveal), Pane::Reader(index)) => self.reveal_section(index),
+            (Some(Command::Reveal), _) if self.mode() != Mode::Reading && self.view.borrow().customers.is_some() => {
+                self.toggle(Pane::OurView);
+            }
             (Some(Command::Scorecard), _) if self.view.borrow().has_scorecard(&self.session) => {
                 self.toggle(Pane::Scorecard);
             }
@@ -324,6 +327,7 @@ impl Screen<'_> {
                 self.open_at_top(Pane::Confirm(String::new()));
             }
             Command::Commit if self.view.borrow().offers_claim(session) => self.open_claim(),
+            Command::Commit if self.view.borrow().offers_rerun(session) => self.rerun_claim()?,
             Command::Commit => self.notify("Nothing is ready to commit."),
             Command::Solution if self.view.borrow().offers_solution() => {
                 solution::solution(session, at, false)?;

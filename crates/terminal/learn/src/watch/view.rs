@@ -9,10 +9,11 @@ use super::reader::Reader;
 use crate::check::{Draft, Excerpt, Run, Session};
 use crate::hint::Hints;
 use crate::reading::{PageKind, Reading};
-use crate::{claim, list, reveal, show};
+use crate::{claim, customers, list, reveal, show};
 use anyhow::Result;
 use cli_support::term::Tone;
 use design_schema::manifest::StepKind;
+use judge::customers::Summary;
 use std::collections::HashMap;
 use std::mem::{self, Discriminant};
 use std::time::Instant;
@@ -42,6 +43,8 @@ pub(super) enum Pane {
     /// The hints, with this warning about the last one and a request to confirm it.
     BeforeLastHint(Hints, String),
     Scorecard,
+    /// Which customer we would serve.
+    OurView,
     List,
     /// The keys, and the pane to go back to.
     Help(Box<Pane>),
@@ -66,6 +69,7 @@ impl Pane {
             | Pane::Hints(_)
             | Pane::BeforeLastHint(..)
             | Pane::Scorecard
+            | Pane::OurView
             | Pane::List
             | Pane::Help(_)
             | Pane::Output(_) => Mode::Aside,
@@ -84,6 +88,7 @@ pub(super) enum Activity {
     Simulating,
     CheckingDesign,
     MeasuringClaim,
+    MeasuringCustomers,
 }
 
 /// The state of `/`.
@@ -105,6 +110,8 @@ pub(super) struct View {
     last_gist: Option<(String, String)>,
     /// What the answer printed.
     pub(super) excerpt: Option<Excerpt>,
+    /// How a passing answer serves the step's customers, once their tests have run.
+    pub(super) customers: Option<Summary>,
     /// The worksheet's results, once every miss is explained.
     pub(super) revealed: Vec<reveal::Row>,
     /// Messages that go with the verdict, such as the notice of a commit.
@@ -135,6 +142,7 @@ impl View {
             verdict: Verdict::Unchecked,
             last_gist: None,
             excerpt: None,
+            customers: None,
             revealed: Vec::new(),
             notes: String::new(),
             is_newly_committed: false,
@@ -162,7 +170,7 @@ impl View {
 
     /// Replaces the verdict. It is shown from the top, unless it says the same as before, as after most autosaves.
     pub(super) fn set_verdict(&mut self, session: &Session, verdict: Verdict, output: String) {
-        (self.verdict, self.output, self.excerpt) = (verdict, output, None);
+        (self.verdict, self.output, self.excerpt, self.customers) = (verdict, output, None, None);
         self.is_debrief_unlocked = is_debrief_unlocked(session, self.at);
         let gist = Some(self.gist(session));
         if gist != self.last_gist {
@@ -206,7 +214,7 @@ impl View {
         }
     }
 
-    fn run(&self) -> Option<&Run> {
+    pub(super) fn run(&self) -> Option<&Run> {
         match &self.verdict {
             Verdict::Judged(run) => Some(run),
             _ => None,
@@ -236,6 +244,16 @@ impl View {
 
     pub(super) fn offers_claim(&self, session: &Session) -> bool {
         self.passes() && claim::is_due(session, self.at).unwrap_or(false)
+    }
+
+    /// Code that fails the step can be measured too.
+    pub(super) fn offers_rerun(&self, session: &Session) -> bool {
+        self.run().is_some() && matches!(claim::committed(session, self.at), Ok(Some(_)))
+    }
+
+    /// Whether the learner has been asked which customer they would serve.
+    fn suggests_our_view(&self) -> bool {
+        self.customers.as_ref().is_some_and(|summary| summary.asked.is_none())
     }
 
     pub(super) fn offers_solution(&self) -> bool {
@@ -304,6 +322,7 @@ impl View {
                     .map(|failure| objectives(term, failure))
                     .unwrap_or_default(),
             ]),
+            Pane::OurView => customers::view(session, self.at),
             Pane::List => list::overview(session, Some(self.at))?,
             Pane::Help(_) => command::help()
                 .map(|(key, what)| term.hang(&format!("  {key}"), HELP_INDENT, what))

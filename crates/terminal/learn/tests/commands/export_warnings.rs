@@ -35,16 +35,16 @@ fn a_started_worksheet_is_listed_until_it_is_committed() {
 fn code_is_listed_unless_its_current_version_has_passed() {
     let fixture = Fixture::with_solution();
     let tests = tests_of(&fixture, "step4_operate");
-    for code in ["fn first() {}", "fn edited_after_passing() {}"] {
-        fs::write(fixture.exercise(OPERATE), code).unwrap();
-        export(&fixture, "current code: 02/operate.");
-        let (name, json) = verdict("step4_operate", &tests[0], "too slow");
-        fixture.stub_tests(&results(&tests, &[&tests[0]]), 101, &[(&name, json)]);
-        fixture.learn(&["check", "02/operate"]);
-        export(&fixture, "Failing: 02/operate.");
-        fixture.stub_tests(&results(&tests, &[]), 0, &[]);
-        fixture.learn(&["check", "02/operate"]);
-        let out = export(&fixture, "Claim not committed: 02/operate.");
-        assert_eq!(out.matches("02/operate").count(), 1, "{out}");
-    }
+    fs::write(fixture.exercise(OPERATE), "fn first() {}").unwrap();
+    export(&fixture, "current code: 02/operate.");
+    let (name, json) = verdict("step4_operate", &tests[0], "too slow");
+    fixture.stub_tests(&results(&tests, &[&tests[0]]), 101, &[(&name, json)]);
+    fixture.learn(&["check", "02/operate"]);
+    export(&fixture, "Failing: 02/operate.");
+    fs::write(fixture.exercise(OPERATE), "fn second() {}").unwrap();
+    export(&fixture, "current code: 02/operate.");
+    fixture.stub_tests(&results(&tests, &[]), 0, &[]);
+    fixture.learn(&["check", "02/operate"]);
+    let out = export(&fixture, "Claim not committed: 02/operate.");
+    assert_eq!(out.matches("02/operate").count(), 1, "{out}");
 }

@@ -13,10 +13,12 @@ mod checks;
 mod confirmations;
 #[cfg(unix)]
 mod course;
+mod customers;
 mod delegation;
 mod doctor;
 mod drills;
 mod exit_note;
+mod experiments;
 mod export_warnings;
 #[cfg_attr(not(unix), allow(dead_code, reason = "the tests for Unix use the rest of it"))]
 mod fixture;
@@ -24,6 +26,7 @@ mod killed;
 mod names;
 #[cfg(unix)]
 mod pager;
+mod prices;
 mod printing;
 #[cfg(unix)]
 mod pty;

@@ -7,9 +7,9 @@ use judge::score::Score;
 use serde_json::{Value, json};
 use std::fs;
 
-const STEP: &str = "step4_operate";
+pub(crate) const STEP: &str = "step4_operate";
 
-fn compared(fixture: &Fixture, role: Role) -> Compared {
+pub(crate) fn compared(fixture: &Fixture, role: Role) -> Compared {
     let text = fs::read_to_string(fixture.path(&format!("crates/designs/{DESIGN}/comparisons.toml"))).unwrap();
     let mut all: Comparisons = toml::from_str(&text).unwrap();
     all.remove("operate")
@@ -19,7 +19,7 @@ fn compared(fixture: &Fixture, role: Role) -> Compared {
         .unwrap()
 }
 
-fn report(test: &str, scores: &[&Score]) -> Value {
+pub(crate) fn report(test: &str, scores: &[&Score]) -> Value {
     let objective = |s: &&Score| {
         json!({
             "key": s.objective, "name": s.objective, "axis": "cost", "value": s.value, "limit": 7.0,
@@ -35,7 +35,7 @@ fn report(test: &str, scores: &[&Score]) -> Value {
 }
 
 /// Makes the step's tests report `scores`, and its claim measure 30.
-fn stub(fixture: &Fixture, scores: &[Score]) {
+pub(crate) fn stub(fixture: &Fixture, scores: &[Score]) {
     let tests = tests_of(fixture, STEP);
     let of = |test: &String| scores.iter().filter(|s| s.test == *test).collect::<Vec<_>>();
     let failed: Vec<&String> = tests.iter().filter(|t| of(t).iter().any(|s| !s.met)).collect();
@@ -76,7 +76,7 @@ fn failure_with(fixture: &Fixture, fields: &Value) -> Vec<Stub> {
     verdicts.chain([Stub::Print(output), Stub::Exit(101)]).collect()
 }
 
-fn claim_points(fixture: &Fixture) -> Value {
+pub(crate) fn claim_points(fixture: &Fixture) -> Value {
     let report: Value = serde_json::from_str(&fixture.learn(&["report", "--format", "json"]).out).unwrap();
     let steps = report["designs"][0]["steps"].as_array().unwrap();
     steps.iter().find(|s| s["step"] == "02/operate/claim").unwrap()["points"].clone()
@@ -97,20 +97,11 @@ fn a_failure_shows_every_limit_but_no_other_answer() {
 }
 
 #[test]
-fn a_pass_prints_only_its_trade_off_and_names_the_flag_for_the_rest() {
+fn a_pass_names_the_flag_for_the_comparisons() {
     let (fixture, _) = checked(Role::Reference);
-    let mut scores = compared(&fixture, Role::Reference).scores;
-    for score in &mut scores {
-        (score.value, score.text) = (score.value * 3.0, "tripled".into());
-    }
-    stub(&fixture, &scores);
     let out = fixture.learn(&["check", "02/operate"]).out;
-    assert!(
-        out.contains("The trade-off") && out.contains("cargo learn check 02/operate --scorecard"),
-        "{out}"
-    );
-    let (trade_off, narrow) = out.split_once("Passed narrowly").unwrap();
-    assert_eq!(trade_off.matches("tripled, limit").count(), 2, "{out}");
+    assert!(out.contains("cargo learn check 02/operate --scorecard"), "{out}");
+    let (_, narrow) = out.split_once("Passed narrowly").unwrap();
     assert!(narrow.contains("too close to call"), "{out}");
     for hidden in ["Scorecard", "Our solution", "naive", "earlier passes"] {
         assert!(!out.contains(hidden), "{hidden}\n{out}");
@@ -130,7 +121,7 @@ fn watch_mode_keeps_the_comparisons_behind_a_key() {
     for (terminal_type, rows) in [("xterm-256color", 24), ("dumb", 200)] {
         let arguments = ["watch", "02/operate"];
         let mut t = crate::pty::Terminal::start(&fixture, (80, rows), &arguments, &[("TERM", terminal_type)]);
-        t.until(&["✓ 02/operate", "The trade-off", "with other answers", "q quit"]);
+        t.until(&["✓ 02/operate", "with other answers", "q quit"]);
         assert!(
             !t.text().contains("Scorecard") && !t.text().contains("--scorecard"),
             "{}",
@@ -144,9 +135,8 @@ fn watch_mode_keeps_the_comparisons_behind_a_key() {
 fn a_pass_is_compared_with_other_answers_and_offers_the_claim() {
     let (_, out) = checked(Role::Reference);
     for part in [
-        "Our solution. It passes. Yours is indistinguishable from it.",
+        "Our solution. It passes.",
         "(naive)",
-        "The trade-off",
         "cargo learn claim 02/operate",
         "next: ",
     ] {
@@ -155,38 +145,12 @@ fn a_pass_is_compared_with_other_answers_and_offers_the_claim() {
 }
 
 #[test]
-fn a_comparison_names_the_measures_that_differ() {
+fn a_comparison_names_the_first_limit_that_an_answer_misses() {
     let (fixture, out) = checked(Role::Reference);
     let out = out.split_whitespace().collect::<Vec<_>>().join(" ");
     let naive = compared(&fixture, Role::Naive);
-    let missed: Vec<_> = naive.scores.iter().filter(|score| !score.met).collect();
-    let (count, first) = (missed.len(), &missed[0].objective);
-    assert!(
-        out.contains(&format!("It fails on {count} measures, including {first} ")),
-        "{out}"
-    );
-}
-
-#[test]
-fn a_comparison_says_which_way_a_measure_differs() {
-    let fixture = Fixture::new();
-    let mut scores = compared(&fixture, Role::Reference).scores;
-    let worse = scores
-        .iter_mut()
-        .find(|s| s.direction == judge::report::Direction::AtMost)
-        .unwrap();
-    worse.value *= 3.0;
-    worse.text = format!("{:.1}%", worse.value);
-    let expected = format!(
-        "Our solution. It passes. Yours is worse on one measure: {} ",
-        worse.objective
-    );
-    stub(&fixture, &scores);
-    let out = fixture.learn(&["check", "02/operate", "--scorecard"]).out;
-    assert!(
-        out.split_whitespace().collect::<Vec<_>>().join(" ").contains(&expected),
-        "{out}"
-    );
+    let first = &naive.scores.iter().find(|score| !score.met).unwrap().objective;
+    assert!(out.contains(&format!("It fails, first on {first} ")), "{out}");
 }
 
 #[test]
@@ -242,25 +206,6 @@ fn an_example_is_requested_after_the_verdict_and_changes_only_its_replay_command
     assert!(at("   the cause") < at("Order 7 was lost (seed 1)\n\n    9 s  > decide() → Cancel\n"));
     assert!(at("decide() → Cancel") < at("--seed 1"));
     assert!(!out.contains("another cause") && !out.contains("--seed 2"), "{out}");
-}
-
-#[test]
-fn the_replay_plots_the_frontier_only_after_a_pass() {
-    for (role, is_plotted) in [(Role::Reference, true), (Role::Naive, false)] {
-        let (fixture, _) = checked(role);
-        let scores = compared(&fixture, role).scores;
-        let passes = |test: &&String| scores.iter().all(|s| s.test != **test || s.met);
-        let tests = tests_of(&fixture, STEP);
-        let test = tests.iter().find(passes).unwrap_or(&tests[0]);
-        fs::create_dir_all(fixture.path("fake/runs")).unwrap();
-        let lab = judge::replay::Lab::default();
-        let run = json!({ "seed": 1, "pool": [1], "lab": lab, "shown": null, "fault": null });
-        fs::write(fixture.path(&format!("fake/runs/{STEP}.{test}.json")), run.to_string()).unwrap();
-        fixture.learn(&["replay", "02/operate", "--anyway", "--test", test]);
-        let page = fs::read_to_string(fixture.path(&format!(".learn/replays/02-operate-{test}-1.html"))).unwrap();
-        assert_eq!(page.contains("<h2>The trade-off</h2>"), is_plotted);
-        assert_eq!(page.replace('\u{a0}', " ").contains("Our solution"), is_plotted);
-    }
 }
 
 #[test]

@@ -5,7 +5,7 @@ use crate::check::{self, Checked, Compiled, Draft, OutputSearch, Predictions, Ru
 use crate::watch::command::{Command, Mode};
 use crate::watch::view::{Activity, Pane, Verdict};
 use crate::watch::watcher::Watcher;
-use crate::{claim, reveal};
+use crate::{claim, customers, reveal};
 use anyhow::Result;
 use design_schema::manifest::StepKind;
 use std::path::{Path, PathBuf};
@@ -67,7 +67,7 @@ impl Screen<'_> {
         }
 
         self.begin(Activity::Compiling);
-        let program = match check::build(session, at, &|| {}, stop)? {
+        let program = match check::build_one(session, at, &|| {}, stop)? {
             Compiled::Built(program) => program,
             Compiled::Failed(places) => {
                 self.show(Verdict::DoesNotCompile(places));
@@ -90,6 +90,7 @@ impl Screen<'_> {
                 Checked::NotYet
             }
             None => {
+                self.add_customers(program.path(), stop);
                 self.add_output(search, program.path(), stop);
                 if session.catalogue.kind(at) == StepKind::Predict && self.view.borrow().revealed.is_empty() {
                     self.reveal(at, stop);
@@ -154,6 +155,25 @@ impl Screen<'_> {
         self.session.workspace.exercise(&entry.folder)
     }
 
+    /// Adds the customers to a pass, unless the learner moves on first.
+    fn add_customers(&self, program: &Path, stop: &dyn Fn() -> bool) {
+        let at = self.view.borrow().at;
+        if self.session.catalogue.step(at).customers.is_none() {
+            return;
+        }
+        self.begin(Activity::MeasuringCustomers);
+        let reports = self.view.borrow().run().map(|run| run.result.reports.clone());
+        let is_leaving = self.leaving_signal();
+        let stop = || stop() || is_leaving();
+        let measured = customers::measure(&self.session, at, &reports.unwrap_or_default(), program, &stop);
+        let mut view = self.view.borrow_mut();
+        view.output += &self.capture.take();
+        match measured {
+            Ok(summary) => view.customers = summary,
+            Err(error) => view.output += &check::note(&self.session, &error),
+        }
+    }
+
     /// Adds what the answer printed to the verdict, unless the learner moves on first.
     fn add_output(&self, search: Option<OutputSearch>, program: &Path, stop: &dyn Fn() -> bool) {
         let Some(search) = search else { return };
@@ -204,10 +224,20 @@ impl Screen<'_> {
         let (session, at) = (&self.session, self.view.borrow().at);
         self.open(Pane::Verdict);
         let result = self.in_background(Activity::MeasuringClaim, &|| self.tick_until_quit(), |stop| {
-            claim::commit(session, at, low, high, stop)
+            claim::commit(session, at, low, high, Command::Commit.key(), stop)
         })?;
         let messages = self.capture.take();
         self.open_at_top(Pane::Output(result.unwrap_or(messages)));
+        Ok(())
+    }
+
+    pub(super) fn rerun_claim(&self) -> Result<()> {
+        let (session, at) = (&self.session, self.view.borrow().at);
+        let rerun = self.in_background(Activity::MeasuringClaim, &|| self.tick_until_quit(), |stop| {
+            claim::rerun(session, at, stop)
+        })?;
+        let messages = self.capture.take();
+        self.open_at_top(Pane::Output(rerun.map_or(messages, |rerun| rerun.text)));
         Ok(())
     }
 

@@ -108,8 +108,10 @@ impl View {
             (Command::Next, "next", passes),
             (Command::Hint, "next hint", is_reading_hints),
             (Command::Hint, "hint", !passes && !is_reading_hints),
+            (Command::Reveal, "our view", self.suggests_our_view()),
             (Command::Scorecard, "scorecard", self.has_scorecard(session)),
             (Command::Commit, "claim", self.offers_claim(session)),
+            (Command::Commit, "rerun claim", self.offers_rerun(session)),
             (Command::Solution, "solution", self.offers_solution()),
             (
                 Command::Read(PageKind::Discuss),
@@ -150,6 +152,7 @@ impl Activity {
             Activity::Simulating => "getting the simulated values",
             Activity::CheckingDesign => "checking all steps",
             Activity::MeasuringClaim => "measuring your answer",
+            Activity::MeasuringCustomers => "running the customers' tests",
         }
     }
 }

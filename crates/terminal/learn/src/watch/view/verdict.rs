@@ -5,7 +5,7 @@ use crate::check::{self, Run, Session};
 use crate::reading::PageKind;
 use crate::watch::command::Command;
 use crate::watch::shortcuts;
-use crate::{lab, reveal, show};
+use crate::{customers, lab, passing, price, reveal, show};
 use anyhow::Result;
 use cli_support::term::Tone;
 use design_schema::manifest::StepKind;
@@ -25,7 +25,15 @@ impl View {
             }
             _ => paragraphs(&[self.verdict_headline(session), self.printed(session)]),
         };
-        paragraphs(&[verdict]) + "\n"
+        paragraphs(&[verdict, self.restore_advice(session)]) + "\n"
+    }
+
+    fn restore_advice(&self, session: &Session) -> String {
+        match &self.verdict {
+            Verdict::DoesNotCompile(places) => check::restore_advice_for_errors(session, self.at, places),
+            _ if self.failure().is_some() => passing::restore_advice(session, self.at),
+            _ => String::new(),
+        }
     }
 
     pub(super) fn verdict_headline(&self, session: &Session) -> String {
@@ -68,7 +76,9 @@ impl View {
         {
             parts.reverse();
         }
-        paragraphs(&[&self.slow_build_note(session), &paragraphs(&parts), &self.output])
+        // A diagnosis or the compiler's errors can fill the window, so the advice comes before them.
+        let (note, advice) = (self.slow_build_note(session), self.restore_advice(session));
+        paragraphs(&[&note, &advice, &paragraphs(&parts), &self.output])
     }
 
     fn printed(&self, session: &Session) -> String {
@@ -150,7 +160,17 @@ impl View {
     fn pass(&self, session: &Session, run: &Run) -> Result<String> {
         let (term, at) = (&session.term, self.at);
         let observed: String = run.result.observed.iter().map(|line| term.hang("", 2, line)).collect();
-        let mut parts = vec![observed, run.trade_off(session)];
+        let next = self.next(session)?;
+        let see_also = price::see_also_step(session, at);
+        let keys = [(Command::Next, next), (Command::Previous, session.previous(at))];
+        let key = keys
+            .iter()
+            .find(|(_, step)| *step == see_also)
+            .map(|(command, _)| command.key());
+        let mut parts = vec![price::text(session, &run.result, key), observed];
+        if let Some(summary) = &self.customers {
+            parts.push(customers::text(session, at, summary, Some(Command::Reveal.key())));
+        }
         if session.catalogue.kind(at) == StepKind::Predict {
             if !self.revealed.is_empty() {
                 parts.push(reveal::table(term, &self.revealed));
@@ -162,7 +182,6 @@ impl View {
         if is_design_solved {
             parts.push(format!("Design {} is solved.", session.catalogue.entry(at).number()));
         }
-        let next = self.next(session)?;
         let next_step = next.map(|next| format!("go to the next step, {}", session.catalogue.short(next)));
         let choices = [
             (
@@ -174,6 +193,11 @@ impl View {
                 Command::Commit,
                 self.offers_claim(session),
                 "make a claim: predict how your answer does in one new scenario",
+            ),
+            (
+                Command::Commit,
+                self.offers_rerun(session),
+                "rerun your claim's scenario with this code",
             ),
             (
                 Command::Solution,
