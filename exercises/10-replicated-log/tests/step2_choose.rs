@@ -98,13 +98,15 @@ fn the_ticker_has_low_latency() {
         .assert_passes();
 }
 
-/// Every follower is down from 20 s to 70 s, and the leader from 60 s to 110 s.
+/// Every follower is down from 20 s to 70 s, and the leader from 60 s to 110 s. Lost records are
+/// counted, but have no limit.
 #[test]
 fn the_ticker_stays_available() {
     choose::ticker_last_broker_crash()
         .run(answer)
         .timed_out(at_most(1_000.0))
         .duplicated(at_most(100.0))
+        .measure_losses()
         .assert_passes();
 }
 

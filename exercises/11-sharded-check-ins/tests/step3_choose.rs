@@ -4,13 +4,15 @@ use designs::sharded_check_ins::{at_least, at_most, choose, percent};
 use sharded_check_ins::step3_choose::answer;
 
 /// 85 days of check-ins. A request succeeds if it gets a response within 1 s, and the third shard
-/// is paid for from the day of the alert.
+/// is paid for from the day of the alert. Peak memory demand, which has no limit, is the fullest
+/// shard's largest size as a percentage of its memory.
 #[test]
 fn the_check_ins_meet_the_slo() {
     choose::check_ins()
         .run(answer)
         .success_rate(at_least(percent(99.9)))
         .third_shard_days(at_most(28.0))
+        .measure_peak_memory()
         .assert_passes();
 }
 

@@ -17,7 +17,8 @@ fn survives_a_brownout() {
 }
 
 /// Every call loses its request or its response for 5 to 15 minutes, at 1 shopper/s, and search
-/// lags by an hour.
+/// lags by an hour. A shopper's mean wait from arrival to confirmation, and the calls per order
+/// (including searches), are measured but have no limits.
 #[test]
 fn survives_lost_messages() {
     operate::lost_messages()
@@ -26,6 +27,7 @@ fn survives_lost_messages() {
         .wrong_status(at_most(percent(0.1)))
         .lost_sales(at_most(percent(0.1)))
         .unresolved(at_most(percent(0.1)))
+        .measure_waits_and_calls()
         .assert_passes();
 }
 

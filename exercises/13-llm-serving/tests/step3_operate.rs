@@ -4,7 +4,8 @@ use designs::llm_serving::{at_least, at_most, operate, percent};
 use llm_serving::step3_operate::answer;
 
 /// No fault, at 12 requests/s, starting from empty caches. A tenant is starved if fewer than 10% of
-/// its requests are on time. A rejection is early if no replica has a queue.
+/// its requests are on time. A rejection is early if no replica has a queue. The share of
+/// all requests that are rejected is measured too, but has no limit.
 #[test]
 fn serves_a_healthy_fleet() {
     operate::healthy_fleet()
@@ -13,6 +14,7 @@ fn serves_a_healthy_fleet() {
         .miss_rate(at_most(percent(15)))
         .starved_tenants(at_most(0.5))
         .early_rejections(at_most(percent(1)))
+        .measure_rejections()
         .assert_passes();
 }
 
@@ -49,6 +51,7 @@ fn keeps_serving_after_a_crash() {
         .late(at_most(percent(8)))
         .starved_tenants(at_most(2.0))
         .early_rejections(at_most(percent(2)))
+        .measure_rejections()
         .assert_passes();
 }
 

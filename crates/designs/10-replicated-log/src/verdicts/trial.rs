@@ -357,3 +357,10 @@ design_kit::define_trial! {
     /// Median acknowledgement latency.
     fn median(Bound<Time>) = MEDIAN;
 }
+
+impl Trial {
+    /// Adds the lost records to the scorecard, with no limit, for a log that is allowed to lose them.
+    pub fn measure_losses(self) -> Self {
+        Self(self.0.record_cost(&LOST))
+    }
+}

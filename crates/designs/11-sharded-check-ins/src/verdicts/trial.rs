@@ -113,16 +113,13 @@ impl Experiment for Totals {
     /// The timeline is in days, which a series can't label, so the summary gives the days instead.
     fn series(e: &Evidence) -> Vec<Series> {
         let (service, projection) = (&e.scenario.system.service, projection(e));
-        let largest = |day: u32, of: fn(&Shard) -> f64| projection.at(day.into()).iter().map(of).fold(0.0, f64::max);
-        let peak_size = (0..=service.days as u32)
-            .map(|day| largest(day, |shard| shard.used))
-            .fold(0.0, f64::max);
+        let busiest_share = projection.at(0.0).iter().map(Shard::traffic_share).fold(0.0, f64::max);
         vec![
             BUSIEST_SHARD
-                .overall(100.0 * largest(0, Shard::traffic_share))
+                .overall(100.0 * busiest_share)
                 .explaining(&["success_rate", "third_shard_days"]),
             OVERFLOW
-                .overall((peak_size - service.memory).max(0.0))
+                .overall((peak_size(e) - service.memory).max(0.0))
                 .explaining(&["success_rate"]),
             FAN_OUT.overall(shards_per_request(e)).explaining(&["shards_queried"]),
         ]
@@ -170,6 +167,14 @@ pub(crate) fn sizes_at_alert(e: &Evidence) -> [f64; 2] {
     let projection = projection(e);
     let [first, second, _] = projection.at(projection.migration_start.unwrap_or(f64::MAX));
     [first.used, second.used]
+}
+
+/// The most GB that any shard had in use, sampled once a day.
+fn peak_size(e: &Evidence) -> f64 {
+    let projection = projection(e);
+    (0..=e.scenario.system.service.days as u32)
+        .map(|day| Watch::Fullest.reading(projection.at(day.into())))
+        .fold(0.0, f64::max)
 }
 
 /// The mean number of shards that a request queried.
@@ -223,6 +228,21 @@ pub(crate) static SHARDS_QUERIED: Metric<Totals, f64> = Metric {
     phrase: "shards queried per request",
 };
 
+static PEAK_MEMORY: Metric<Totals, f64> = Metric {
+    objective: Objective {
+        key: "peak_memory",
+        axis: Axis::Failure,
+        name: "fullest shard's peak memory demand",
+        success_share: false,
+        ask: "how much does a shard grow between the alert and the end of the migration?",
+    },
+    measure: |e| 100.0 * peak_size(e) / e.scenario.system.service.memory,
+    to_number: |value| value,
+    unit: "%",
+    format: |value, _| percentage(Percent(value)),
+    phrase: "of its memory was needed by the fullest shard at its peak",
+};
+
 design_kit::define_trial! {
     /// A choice that is being checked. Set limits on its objectives, then call `assert_passes`.
     pub struct Trial(Totals);
@@ -235,4 +255,12 @@ design_kit::define_trial! {
 
     /// The average number of shards that a request queries.
     fn shards_queried(Bound<f64>) = SHARDS_QUERIED;
+}
+
+impl Trial {
+    /// Adds the fullest shard's peak size, as a percentage of its memory, to the scorecard. It has no limit, because
+    /// the task asks for no headroom.
+    pub fn measure_peak_memory(self) -> Self {
+        Self(self.0.record_cost(&PEAK_MEMORY))
+    }
 }

@@ -208,6 +208,36 @@ pub(crate) static UNRESOLVED: Metric<Measured, Percent> = Metric {
     phrase: "of orders were still pending five minutes after recovery",
 };
 
+static CONFIRMATION_WAIT: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "confirmation_wait",
+        axis: Axis::Performance,
+        name: "mean wait for confirmation",
+        success_share: false,
+        ask: "how soon after the provider recovers does your policy try again?",
+    },
+    measure: |e| e.totals.confirmation.mean().as_secs() / 60.0,
+    to_number: |value| value,
+    unit: "min",
+    format: |value, _| format!("{value:.1} min"),
+    phrase: "was the mean wait for a confirmation",
+};
+
+static CALLS_PER_ORDER: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "calls_per_order",
+        axis: Axis::Cost,
+        name: "provider calls per order",
+        success_share: false,
+        ask: "which of those calls could have resolved the order?",
+    },
+    measure: |e| ratio(e.totals.calls, e.totals.orders),
+    to_number: |value| value,
+    unit: "",
+    format: |value, _| format!("{value:.1}"),
+    phrase: "calls to the provider per order",
+};
+
 design_kit::define_trial! {
     /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
     pub struct Trial(Measured);
@@ -226,4 +256,12 @@ design_kit::define_trial! {
 
     /// The percentage of orders that were still pending five minutes after recovery.
     fn unresolved(Bound<Percent>) = UNRESOLVED;
+}
+
+impl Trial {
+    /// Adds a shopper's mean wait for a confirmation, and the calls to the provider per order, to the scorecard. They
+    /// have no limits, because the task only asks that orders are resolved soon after recovery.
+    pub fn measure_waits_and_calls(self) -> Self {
+        Self(self.0.record_cost(&CONFIRMATION_WAIT).record_cost(&CALLS_PER_ORDER))
+    }
 }

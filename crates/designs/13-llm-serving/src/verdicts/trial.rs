@@ -15,7 +15,7 @@ use cause::{Behaviour, Cause, Conduct, MANY_SPILLS};
 use design_kit::divergence::{Series, Signal, Worse};
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec};
-use design_kit::format::{mean_count, percentage_near_limit};
+use design_kit::format::{mean_count, percentage, percentage_near_limit};
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
@@ -270,6 +270,21 @@ pub(crate) static STARVED_TENANTS: Metric<Measured, f64> = Metric {
     phrase: "was the number of starved tenants (under 10% of requests on time)",
 };
 
+static REJECTED: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "rejected",
+        axis: Axis::Failure,
+        name: "rejected requests",
+        success_share: false,
+        ask: "could any of those requests have started in time?",
+    },
+    measure: |e| 100.0 * e.totals.outcomes.rejected_share(),
+    to_number: |value| value,
+    unit: "%",
+    format: |value, _| percentage(Percent(value)),
+    phrase: "of requests were rejected",
+};
+
 design_kit::define_trial! {
     /// A policy that is being checked. Set limits on its objectives, then call `assert_passes`.
     pub struct Trial(Measured);
@@ -288,4 +303,12 @@ design_kit::define_trial! {
 
     /// The mean number of tenants that send at least ten requests, and have fewer than 10% of them on time.
     fn starved_tenants(Bound<f64>) = STARVED_TENANTS;
+}
+
+impl Trial {
+    /// Adds the percentage of all requests that are rejected to the scorecard. It has no limit, because `on_time`
+    /// already counts them.
+    pub fn measure_rejections(self) -> Self {
+        Self(self.0.record_cost(&REJECTED))
+    }
 }
