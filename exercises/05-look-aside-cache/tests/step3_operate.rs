@@ -38,13 +38,15 @@ fn refills_cold_nodes() {
         .assert_passes();
 }
 
-/// All twenty nodes restart cold. The next 50 s are measured.
+/// All twenty nodes restart cold. The next 50 s are measured. A request that doesn't succeed is
+/// either rejected immediately or fails after waiting. Both are reported, with no limit.
 #[test]
 fn refills_a_completely_cold_cache() {
     operate::all_nodes_cold()
         .run(answer)
         .success_rate(at_least(percent(65)))
         .queries(at_most(7.0))
+        .measure_failed_requests()
         .assert_passes();
 }
 

@@ -15,7 +15,7 @@ use design_kit::comparison::Side;
 use design_kit::divergence::Series;
 use design_kit::example::{Draft, FailedRun};
 use design_kit::experiment::{Experiment, ScenarioSpec};
-use design_kit::format::percentage_near_limit;
+use design_kit::format::{percentage, percentage_near_limit};
 use design_kit::replay::Replay;
 use design_kit::trial::{Metric, Objective};
 use design_kit::{Axis, Comparison};
@@ -56,6 +56,18 @@ pub(crate) fn success_rate(e: &Evidence) -> Percent {
 /// The percentage of requests that got a response more than 10 s stale.
 pub(crate) fn stale_responses(e: &Evidence) -> Percent {
     Percent::of(ratio(counts(e).stale, counts(e).requests))
+}
+
+/// The percentage of requests that the policy failed on arrival, whether or not it had a stale entry to serve.
+fn rejected_requests(e: &Evidence) -> f64 {
+    let Slice { requests, rejected, rejected_with_entry, .. } = counts(e);
+    100.0 * ratio(rejected + rejected_with_entry, requests)
+}
+
+/// The percentage of requests that waited for a result, and never got one.
+fn failed_after_waiting(e: &Evidence) -> f64 {
+    let Slice { requests, succeeded, rejected, rejected_with_entry, .. } = counts(e);
+    100.0 * ratio(requests - succeeded - rejected - rejected_with_entry, requests)
 }
 
 /// The time that a policy has to resume querying once an outage is over.
@@ -215,6 +227,36 @@ pub(crate) static SUCCESS_RATE: Metric<Measured, Percent> = Metric {
     phrase: "of requests succeeded",
 };
 
+static REJECTED_REQUESTS: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "rejected_requests",
+        axis: Axis::Failure,
+        name: "rejected requests",
+        success_share: false,
+        ask: "which of the requests you reject could have waited for a result instead?",
+    },
+    measure: rejected_requests,
+    to_number: |value| value,
+    unit: "%",
+    format: |value, _| percentage(Percent(value)),
+    phrase: "of requests were rejected",
+};
+
+static FAILED_AFTER_WAITING: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "failed_after_waiting",
+        axis: Axis::Failure,
+        name: "requests that failed after waiting",
+        success_share: false,
+        ask: "which query was each of those requests waiting for?",
+    },
+    measure: failed_after_waiting,
+    to_number: |value| value,
+    unit: "%",
+    format: |value, _| percentage(Percent(value)),
+    phrase: "of requests failed after waiting",
+};
+
 pub(crate) static RECOVERY_TIME: Metric<Measured, Time> = Metric {
     objective: Objective {
         key: "recovery_time",
@@ -329,4 +371,16 @@ design_kit::define_trial! {
 
     /// The percentage of requests that succeed, from 10 s after the database recovers.
     fn success_after_outage(Bound<Percent>) = SUCCESS_AFTER_OUTAGE;
+}
+
+impl Trial {
+    /// Adds the percentages of requests that are rejected, and that fail after waiting, to the scorecard. They have no
+    /// limits, because the success rate already counts both.
+    pub fn measure_failed_requests(self) -> Self {
+        Self(
+            self.0
+                .record_cost(&REJECTED_REQUESTS)
+                .record_cost(&FAILED_AFTER_WAITING),
+        )
+    }
 }

@@ -2,7 +2,9 @@
 
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure};
 use designs::look_aside_cache::rules::{Coalescing, NoCoalescing};
-use designs::look_aside_cache::{Observation, OnError, OnMiss, Policy, at_least, at_most, operate, percent, secs};
+use designs::look_aside_cache::{
+    Answer, Observation, OnError, OnMiss, Policy, at_least, at_most, operate, percent, secs,
+};
 
 #[test]
 fn an_overloaded_database_is_shown_to_refill_nothing() {
@@ -79,4 +81,20 @@ fn a_made_up_outage_stops_once_retries_flood_the_database() {
     });
     assert!(report.observed.contains("more than 500 queries"), "{report}");
     assert_shows(&example, &["database"], "still being retried");
+}
+
+#[test]
+fn a_failed_request_is_either_rejected_or_kept_waiting() {
+    // Entries expire on the warm nodes, so some misses have a stale entry and some don't.
+    let shares = |answer: fn() -> Answer| {
+        let trial = operate::four_cold_nodes()
+            .run(answer)
+            .success_rate(at_least(percent(0)));
+        let objectives = trial.measure_failed_requests().report().objectives;
+        (100.0 - objectives[0].value, objectives[1].value, objectives[2].value)
+    };
+    let (failed, rejected, waited) = shares(|| Box::new(Always(OnMiss::Reject)));
+    assert!(failed > 10.0 && (failed - rejected).abs() < 1e-9 && waited == 0.0);
+    let (failed, rejected, waited) = shares(|| Box::new(Always(OnMiss::Wait)));
+    assert!(failed > 10.0 && (failed - waited).abs() < 1e-9 && rejected == 0.0);
 }
