@@ -9,6 +9,10 @@ import * as Designs from './designs.js';
 import * as Records from './records.js';
 
 const { keyOf, parse, read, write, hash, notify } = Records;
+/** The reason of a version that is, or was, a scratch copy. See scratch.js. */
+export const SCRATCH = 'scratch';
+/** Ends the key of the scratch copy that is in use. */
+export const SCRATCH_HASH = '0'.repeat(16);
 /** The drafts that are in an editor on this page. @type {Map<string, Draft>} */
 const opened = new Map();
 
@@ -30,9 +34,12 @@ export function answer(step) {
  */
 export function keepVersion(id, text, reason, saved = new Date().toISOString()) {
   const key = `${keyOf('version', id)}.${hash(text)}`;
-  if (!text.trim() || read(key)) return false;
+  const kept = read(key);
+  // Code that has been the answer belongs in an export, even if it began as a scratch copy.
+  const isPromoted = kept?.reason === SCRATCH && reason !== SCRATCH;
+  if (!text.trim() || (kept && !isPromoted)) return false;
   write(key, { text, saved, reason });
-  return true;
+  return !kept;
 }
 
 /** Returns false if there is no space for the version, so that the text must stay where it is. @param {string} id @param {string} text */
@@ -65,30 +72,43 @@ export function replace(step, text) {
   else write(keyOf('draft', step.id), { text, parent: hash(current ?? step.starter) });
 }
 
-/** @param {ExerciseStep} step @returns {Draft} */
+/** @param {ExerciseStep} step */
 export function open(step) {
-  const key = keyOf('draft', step.id);
+  const draft = track(step.id, {
+    key: keyOf('draft', step.id),
+    initial: step.starter,
+    stored: () => storedText(step),
+    isOriginal: text => Designs.isStarter(step, text),
+    fields: text => ({ isStarter: Designs.isStarter(step, text) }),
+    conflictReason: 'conflict',
+  });
+  opened.set(step.id, draft);
+  return draft;
+}
+
+/** Keeps an editor's text in step with storage and with other tabs. @param {string} id @param {DraftPlace} place @returns {Draft} */
+export function track(id, { key, initial, stored, isOriginal, fields, conflictReason }) {
   let editedHere = false;
   /** Another tab's text, which the store hides while it holds a refused write. @type {string | undefined} */
   let hiddenText;
-  const draft = { text: storedText(step) ?? step.starter, conflicted: false, save, saveAgain: () => put(draft.text) };
+  const draft = { text: stored() ?? initial, conflicted: false, save, saveAgain: () => put(draft.text) };
 
   /** @param {string} text */
   function keepConflicting(text) {
-    if (!Designs.isStarter(step, text) && keepVersion(step.id, text, 'conflict')) draft.conflicted = true;
+    if (!isOriginal(text) && keepVersion(id, text, conflictReason)) draft.conflicted = true;
   }
 
   /** @param {string} text */
   function save(text) {
     // Unchanged text needs saving only if the site's data has been cleared.
-    if (text !== draft.text || (storedText(step) === undefined && !Designs.isStarter(step, text))) put(text);
+    if (text !== draft.text || (stored() === undefined && !isOriginal(text))) put(text);
   }
 
   /** @param {string} text */
   function put(text) {
-    const [stored, isStarter] = [hiddenText ?? storedText(step), Designs.isStarter(step, text)];
-    if (stored !== undefined && stored !== draft.text && stored !== text) keepConflicting(stored);
-    const saveError = write(key, { text, parent: hash(draft.text), isStarter });
+    const before = hiddenText ?? stored();
+    if (before !== undefined && before !== draft.text && before !== text) keepConflicting(before);
+    const saveError = write(key, { text, parent: hash(draft.text), ...fields(text) });
     draft.text = text;
     editedHere = true;
     hiddenText = undefined;
@@ -98,7 +118,7 @@ export function open(step) {
 
   addEventListener('storage', event => {
     if (event.key !== key) return;
-    const [edit, text] = [parse(event.newValue), storedText(step)];
+    const [edit, text] = [parse(event.newValue), stored()];
     if (store.isUnsaved(key)) hiddenText = edit?.text;
     if (text === undefined || text === draft.text) return;
     if (editedHere && edit?.parent !== hash(draft.text)) keepConflicting(draft.text);
@@ -106,7 +126,6 @@ export function open(step) {
     editedHere = false;
     notify();
   });
-  opened.set(step.id, draft);
   return draft;
 }
 
@@ -123,7 +142,8 @@ export function deleteVersion(key) {
 export function storageWarning() {
   const keys = store.keys().filter(key => Records.stepOfKey(key) && store.isUnsaved(key));
   // A version's key is its own. Retrying any other key could overwrite what another tab has saved since.
-  const unsaved = keys.filter(key => !key.startsWith('dsr.version.') || store.set(key, store.get(key) ?? ''));
+  const isOwn = (/** @type {string} */ key) => key.startsWith('dsr.version.') && !key.endsWith(SCRATCH_HASH);
+  const unsaved = keys.filter(key => !isOwn(key) || store.set(key, store.get(key) ?? ''));
   if (!unsaved.length) return '';
   return `${store.saveError()}. Your latest work will be lost when you leave this page, so export it first.`;
 }

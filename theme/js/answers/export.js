@@ -41,10 +41,12 @@ function designProgress(design) {
   return { ...table, committed: Records.timestamp(worksheet.committed), first };
 }
 
-/** A step's other versions, by their paths in the exercise. @param {ExerciseStep} step */
+/** A step's other versions, except scratch copies, by their paths in the exercise. @param {ExerciseStep} step */
 function keptFiles(step) {
   const { passing } = Records.step(step.id);
-  const others = new Set(Drafts.versions(step.id).map(({ text }) => text));
+  const others = new Set(
+    Drafts.versions(step.id).flatMap(({ text, reason }) => (reason === Drafts.SCRATCH ? [] : text)),
+  );
   if (passing && step.kind !== 'predict') others.add(passing);
   const [stem, extension] = step.file.replace('src/', '').split('.');
   return [...others]

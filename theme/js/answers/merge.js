@@ -35,6 +35,7 @@ import { nameOf } from './kinds.js';
 import * as Records from './records.js';
 import { Report, listOf } from './report.js';
 import * as Revisions from './revisions.js';
+import * as Scratch from './scratch.js';
 import * as Status from './status.js';
 import * as Parts from './worksheet-parts.js';
 
@@ -246,6 +247,13 @@ export class Merge {
       // An export also files the last passing answer as a version, without a date.
       if (!saved && text === Records.step(id).passing) return;
       if (Drafts.keepVersion(id, text, reason, saved) && !isCurrent()) this.report.versions.add(name);
+    });
+  }
+
+  /** @param {string} id A step's. @param {SavedVersion} version */
+  scratchCopy(id, version) {
+    this.#versions.push(() => {
+      if (Scratch.adopt(id, version)) this.report.versions.add(id);
     });
   }
 

@@ -62,8 +62,9 @@ class Planner {
     if (record) this.merge.progress(step, Records.validStep(record));
     for (const key of this.texts.keys()) {
       const version = key.startsWith('dsr.version.') && Records.stepOfKey(key) === id && this.take(key);
-      if (version)
-        this.merge.version(id, validVersion(version), stepName(step), () => version.text === Status.answerOf(step));
+      if (!version) continue;
+      if (key.endsWith(Drafts.SCRATCH_HASH)) this.merge.scratchCopy(id, validVersion(version));
+      else this.merge.version(id, validVersion(version), stepName(step), () => version.text === Status.answerOf(step));
     }
   }
 

@@ -142,6 +142,20 @@ interface Draft {
   saveAgain(): string | null;
 }
 
+/** Where and how an editor's text is stored. */
+interface DraftPlace {
+  key: string;
+  /** The text to start with if none is stored. */
+  initial: string;
+  stored(): string | undefined;
+  /** Whether the text has none of the reader's edits, and so needn't be kept. */
+  isOriginal(text: string): boolean;
+  /** What to store with the text. */
+  fields(text: string): StoredValue;
+  /** The reason for the version that keeps text which another tab displaced. */
+  conflictReason: string;
+}
+
 interface SavedVersion {
   key?: string;
   text: string;
@@ -180,6 +194,13 @@ interface StepClaim {
   explanation: string;
 }
 
+interface StepCustomers {
+  pair: { test: string; name: string; reason: string }[];
+  conflict: string;
+  question: string;
+  view: string;
+}
+
 /** The fields from `api` on belong to coding steps. */
 interface StepData {
   kind: string;
@@ -190,6 +211,11 @@ interface StepData {
   starter: string;
   hints: string[];
   scorecard: { compare: { name: string; about: string }[] } | null;
+  /** The sentences of the price, and the stored answers' figures. Only the simulator reads them. */
+  price: object | null;
+  prices: object[];
+  /** Another step of the design, by its kind, to visit after a pass. */
+  seeAlso: { step: string; text: string } | null;
   claim: StepClaim | null;
   rivals: { name: string; role: string; claim: { text: string; unit: string } }[];
   api: string;
@@ -197,6 +223,7 @@ interface StepData {
   solution: string;
   alternatives: string[];
   checks?: StepCheck[];
+  customers?: StepCustomers | null;
   /** The test to replay after a pass. */
   featuredTest?: string | null;
   formerStarters?: string[];

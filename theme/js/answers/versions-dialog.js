@@ -10,12 +10,14 @@ const REASONS = new Map([
   ['conflict', 'edited in two tabs'],
   ['imported', 'added by an import'],
   ['replaced', 'your version before it was replaced'],
+  [Drafts.SCRATCH, 'an earlier scratch copy'],
 ]);
 
 /** @param {OtherVersion} version */
-function titleOf({ name, reason, saved }) {
+function titleOf({ key, name, reason, saved }) {
+  const origin = key?.endsWith(Drafts.SCRATCH_HASH) ? 'your scratch copy' : (REASONS.get(reason) ?? 'saved');
   const when = saved && new Date(saved).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'medium' });
-  return `${capitalise(name)}: ${[REASONS.get(reason) ?? 'saved', when].filter(Boolean).join(', ')}`;
+  return `${capitalise(name)}: ${[origin, when].filter(Boolean).join(', ')}`;
 }
 
 /** Resolves to the version that the reader restored, if any. @param {OtherVersion[]} versions @returns {Promise<OtherVersion | undefined>} */
@@ -55,6 +57,8 @@ export function browse(versions) {
     return item;
   });
   const note = items.length ? 'If you restore a version, the one that it replaces is saved here.' : 'There are none.';
-  const dialog = Dom.dialog('Other versions', Dom.note(note), ...items);
+  const hasScratch = versions.some(({ reason }) => reason === Drafts.SCRATCH);
+  const warning = hasScratch ? ' Restoring a scratch copy makes it your graded answer.' : '';
+  const dialog = Dom.dialog('Other versions', Dom.note(note + warning), ...items);
   return new Promise(resolve => dialog.addEventListener('close', () => resolve(restored)));
 }

@@ -1,4 +1,4 @@
-// Lists and restores "Other versions": the work that an import, a reset or another tab displaced.
+// Lists and restores "Other versions": the work that an import, a reset or another tab displaced, and scratch copies.
 import { store } from '../common/store.js';
 import { announce } from '../worksheets/gates.js';
 import * as worksheetToml from '../worksheets/worksheet-toml.js';
