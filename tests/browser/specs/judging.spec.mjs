@@ -39,9 +39,11 @@ test('the checklist goes from the failing starter to a pass', async ({ learner, 
   expect(await learner.run(OPERATE.solution)).toBe('passes');
   await expect(learner.rows.getByText('fixed', { exact: true })).toHaveCount(failures);
   await expect(learner.output).toContainText(/Changed since the previous run.*→/);
-  await expect(page.getByRole('button', { name: 'Commit claim' })).toBeInViewport();
+  await expect(learner.output.locator('.workspace-verdict > h4 + .workspace-price')).toBeInViewport();
+  await expect(learner.output.getByText('Claim:')).toBeInViewport();
+  await expect(page.getByRole('button', { name: 'Commit claim' })).toBeHidden();
   await learner.expectAccessible();
-  await learner.press('See the trade-off');
+  await learner.press('All results');
   await expect(learner.output).toContainText(OPERATE.rivals[0].name);
   await page.setViewportSize({ width: 360, height: 700 });
   await learner.expectAccessible();

@@ -18,6 +18,7 @@ async function solveAndClaim(learner) {
   await expect(panel).toBeHidden();
   await learner.run(CHOOSE.solution);
   await expect(learner.badge).toHaveText('Solved, claim due');
+  await panel.locator('summary').press('Enter');
   await panel.locator('[name=low]').fill('1');
   await panel.locator('[name=high]').fill('90');
   await learner.press('Commit claim…');

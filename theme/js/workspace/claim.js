@@ -7,11 +7,19 @@ import { widthRule } from '../worksheets/intervals.js';
 import * as Dom from './dom.js';
 import * as Runner from './runner.js';
 import * as Simulator from './simulator.js';
+/** @import { Experiment } from './experiment.js' */
 
 /** @typedef {ExerciseStep & {claim: StepClaim, given: ExerciseStep['rivals'][0]}} ClaimStep */
 
-/** @param {ClaimStep} step @param {CommittedClaim} committed */
-function resultOf({ claim, rivals }, { interval, value, text, unit }) {
+/** The panel's one line while it is folded. @param {CommittedClaim} [committed] */
+function headline(committed) {
+  if (!committed) return 'predict a new scenario';
+  const { interval, value, text } = committed;
+  return `${text}, ${claimOutcome(Number(value), text, interval).side} your interval`;
+}
+
+/** @param {ClaimStep} step @param {CommittedClaim} committed @param {Experiment} experiment */
+function resultOf({ claim, rivals }, { interval, value, text, unit }, experiment) {
   const { side, detail } = claimOutcome(Number(value), text, interval);
   const result = detail === null ? text : `${text} (${typed.withUnit(typed.forDisplay(detail), unit)})`;
   const outcome = `Your answer gets ${result}, which is ${side} your interval of ${typed.interval(interval, unit)}.`;
@@ -24,8 +32,13 @@ function resultOf({ claim, rivals }, { interval, value, text, unit }) {
     make('p', {}, ...Dom.withCode(claim.explanation)),
     make(
       'p',
+      { className: 'claim-again' },
+      button('Edit and rerun in this scenario', () => experiment.switchTo({ kind: 'claim' })),
+    ),
+    make(
+      'p',
       { className: 'answer-note' },
-      'This is the result at the time of your claim. It is included when you export.',
+      'This is the result at the time of your claim. It is included when you export, and no rerun changes it.',
     ),
   );
 }
@@ -37,8 +50,8 @@ async function measure(step, source, signal) {
   throw new Error(`your answer did not run in the claim’s scenario (${verdict.observed})`);
 }
 
-/** @param {ClaimStep} step @param {Draft} draft */
-function claimForm(step, draft) {
+/** @param {ClaimStep} step @param {Draft} draft @param {Experiment} experiment */
+function claimForm(step, draft, experiment) {
   const [{ unit }, { scale }] = [step.given.claim, step.claim];
   const status = make('p', { role: 'status' });
   const [low, high] = ['low', 'high'].map(name =>
@@ -107,8 +120,9 @@ function claimForm(step, draft) {
     await Simulator.load({ onProgress: progress.downloading });
     const { interval, problem } = await Simulator.send('interval', request);
     if (problem) throw new Error(problem);
+    const answer = experiment.goal ? 'your graded answer, not the scratch copy' : 'the answer in the editor';
     show(
-      `Commit ${typed.interval(interval, unit)} for the answer in the editor? You can’t change it afterwards.`,
+      `Commit ${typed.interval(interval, unit)} for ${answer}? You can’t change it afterwards.`,
       button('Commit', () => commit(interval).catch(showError), 'btn'),
       button('Go back', () => show('', review)),
     );
@@ -122,12 +136,19 @@ function claimForm(step, draft) {
   return form;
 }
 
-/** Its parent must hide it unless the draft passes. @param {ExerciseStep} step @param {StepClaim} claim @param {Draft} draft */
-export function panel(step, claim, draft) {
+/**
+ * Its parent must hide it unless the draft passes.
+ * @param {ExerciseStep} step @param {StepClaim} claim @param {Draft} draft The graded answer. @param {Experiment} experiment
+ */
+export function panel(step, claim, draft, experiment) {
   const given = step.rivals.find(({ name }) => name === claim.against);
   // A new design has no comparisons until its first verification.
-  if (!given) return '';
+  if (!given) return null;
   const body = make('div');
+  // The line is often at the bottom of the pane, where it would unfold out of sight.
+  const onclick = () => requestAnimationFrame(() => summary.parentElement?.scrollIntoView({ block: 'nearest' }));
+  /** @type {HTMLElement} */
+  const summary = make('summary', { onclick });
   /** @type {string | undefined} */
   let shown = '';
   Dom.live(() => {
@@ -136,15 +157,18 @@ export function panel(step, claim, draft) {
     shown = JSON.stringify(committed);
     const hadFocus = body.contains(document.activeElement);
     const claimStep = { ...step, claim, given };
-    body.replaceChildren(committed ? resultOf(claimStep, committed) : claimForm(claimStep, draft));
+    summary.replaceChildren(make('b', {}, 'Claim:'), ` ${headline(committed)}`);
+    body.replaceChildren(
+      committed ? resultOf(claimStep, committed, experiment) : claimForm(claimStep, draft, experiment),
+    );
     if (hadFocus) body.querySelector('p')?.focus();
   });
   const about = step.scorecard?.compare.find(({ name }) => name === given.name)?.about;
   const comparison = `For comparison, an answer called “${given.name}” gets ${given.claim.text}.${about ? ` (${about})` : ''}`;
   return make(
-    'div',
+    'details',
     { className: 'answer-panel claim-panel', id: `workspace-${step.kind}-claim` },
-    make('h4', {}, 'Claim: predict how your answer does in a new scenario'),
+    summary,
     make('p', {}, ...Dom.withCode(`${claim.question} ${comparison}`)),
     body,
   );

@@ -7,17 +7,18 @@ import * as Editor from './editor.js';
 const { disclosure, listing, note, spoilerGate, withCode } = Dom;
 const { rustListing } = Editor;
 
-/** @param {ExerciseStep} step @returns {WorkspaceTab} */
-export function hintsTab({ id, kind, hints }) {
+/** @param {ExerciseStep} step @param {() => boolean} isRecorded Whether a hint goes into the progress. @returns {WorkspaceTab} */
+export function hintsTab({ id, kind, hints }, isRecorded = () => true) {
   const spoiled = kind === 'predict' ? 'the reasoning' : 'the whole solution';
   const shown = make('ol', { className: 'workspace-hints' });
   const next = button('', () => {
-    Records.recordHints(id, shown.children.length + 1);
+    const taken = shown.children.length + 1;
+    if (isRecorded()) Records.recordHints(id, taken);
+    render(taken);
     [...shown.querySelectorAll('li')].at(-1)?.focus();
   });
 
-  function render() {
-    const taken = Records.record(id).hints;
+  function render(taken = Records.record(id).hints) {
     const added = hints.slice(shown.children.length, taken);
     shown.append(...added.map(hint => make('li', { tabIndex: -1 }, ...withCode(hint.trim()))));
     const number = shown.children.length + 1;
@@ -64,12 +65,12 @@ function alternative(source) {
   return disclosure(summary, rustListing('Alternative solution', source));
 }
 
-/** @param {ExerciseStep} step @param {Draft} draft @returns {WorkspaceTab} */
-function solutionTab({ id, solution, alternatives }, draft) {
+/** @param {ExerciseStep} step @param {() => string} source @returns {WorkspaceTab} */
+function solutionTab({ id, solution, alternatives }, source) {
   const element = make('div');
   const diff = make('div');
   const comparison = disclosure('Compare with your answer', diff);
-  const compare = () => comparison.open && diff.replaceChildren(...differences(draft.text, solution));
+  const compare = () => comparison.open && diff.replaceChildren(...differences(source(), solution));
   comparison.addEventListener('toggle', compare);
   Records.onChange(compare);
 
@@ -94,18 +95,22 @@ function solutionTab({ id, solution, alternatives }, draft) {
   return { name: 'Solution', element, onShow };
 }
 
-/** @param {ExerciseStep} step @param {Draft} draft @returns {WorkspaceTab[]} */
-export function tabs(step, draft) {
-  // Run skips the ignored test, which measures the claim.
+/**
+ * @param {ExerciseStep} step
+ * @param {{source: () => string, isGraded: () => boolean}} editor Describes the code in the editor.
+ * @returns {WorkspaceTab[]}
+ */
+export function tabs(step, { source, isGraded }) {
+  // The ignored tests, for the claim and the customers, don't decide whether the step passes.
   const tests = step.tests.replace(/\n(?:\/\/.*\n)*#\[test\]\n#\[ignore[^]*?\n}\n/g, '');
   return [
-    hintsTab(step),
+    hintsTab(step, isGraded),
     listingTab(
       'API',
       'The types and functions that this step uses. The editor completes and explains them too.',
       step.api.replace(/^ *#\[serde.*\n|, (?:Des|S)erialize/gm, '') || '// This step uses only Rust’s built-in types.',
     ),
     listingTab('Tests', 'Run checks your answer with these tests.', tests),
-    solutionTab(step, draft),
+    solutionTab(step, source),
   ];
 }

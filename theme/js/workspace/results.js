@@ -70,6 +70,14 @@ export class Results {
     this.checklist.show([]);
   }
 
+  /** Shows a message, and compares no later run with an earlier one. @param {HTMLElement} message */
+  startAgain(message) {
+    this.showMessage(message);
+    this.#previous = undefined;
+    this.#lastFailed = [];
+    this.tabs.redraw();
+  }
+
   /** @param {StepRun} run */
   show(run) {
     const { step, actions } = this;
@@ -147,10 +155,8 @@ export class Results {
       'p',
       { className: 'workspace-suggestions' },
       this.#hasReplay(outcome) ? link('Watch the replay', showReplay) : '',
-      card?.rivals.length ? link('See the trade-off', () => this.tabs.select('Scorecard', true)) : '',
-      failure
-        ? link('Get a hint', () => showHelp('Hints'))
-        : link('Compare with our solution', () => showHelp('Solution')),
+      card?.rivals.length ? link('All results', () => this.tabs.select('Scorecard', true)) : '',
+      failure ? link('Get a hint', () => showHelp('Hints')) : link('Our solution', () => showHelp('Solution')),
     );
   }
 
@@ -199,8 +205,8 @@ export class Results {
   }
 
   #drawScorecard() {
-    const card = this.run?.card;
-    this.#scorecard.replaceChildren(...(card?.rows.length ? Scorecard.render(card) : this.#allLimits()));
+    const { card, isScratch = false } = this.run ?? {};
+    this.#scorecard.replaceChildren(...(card?.rows.length ? Scorecard.render(card, isScratch) : this.#allLimits()));
   }
 
   #allLimits() {

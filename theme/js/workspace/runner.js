@@ -84,8 +84,22 @@ export async function example(request, signal) {
 }
 
 /** @param {ExerciseStep} step @param {StepResult} result */
-export function scorecard({ id, design, scorecard: declared, rivals }, { outcomes }) {
+export function scorecard({ id, design, scorecard: declared, price, prices, rivals }, { outcomes }) {
   const best = migrateBest(Records.record(id).best, design.renamedTests);
   const reports = outcomes.map(({ verdict }) => verdict);
-  return send('scorecard', { reports, declared, rivals, best });
+  return send('scorecard', { reports, declared, price, alternatives: prices, rivals, best });
+}
+
+/**
+ * Runs a passing answer for the step's two customers. Resolves to null if it stopped in either test.
+ * @param {ExerciseStep} step @param {StepRun} run
+ * @param {CustomerRow['score'][]} first The scores of the answer that it started from, if any.
+ * @param {AbortSignal} signal
+ */
+export async function customers(step, { source, outcomes }, first, signal) {
+  const pair = step.customers?.pair ?? [];
+  const tests = pair.map(({ test }) => test);
+  const theirs = await runTests(submission(step, source), tests, { signal });
+  const reports = [...outcomes, ...theirs].map(({ verdict }) => verdict);
+  return (await send('customers', { customers: pair, reports, first }, signal)).summary;
 }

@@ -2,7 +2,7 @@
 import { make } from '../common/make.js';
 import * as Dom from './dom.js';
 
-const { figure, list, mark, scrollable, withCode } = Dom;
+const { list, mark, scrollable, withCode } = Dom;
 const STANDINGS = { better: 'yours is better', worse: 'yours is worse', indistinguishable: '' };
 
 const closeCallMark = () =>
@@ -85,24 +85,17 @@ export function changes(run, previousRun) {
   return verdictsOf(run) === verdictsOf(previousRun) ? [Dom.note('No result has changed since the previous run.')] : [];
 }
 
-/** @param {ScorecardData} card */
-export function render(card) {
-  const parts = [];
-  if (card.rivals.length) {
-    parts.push(
-      make('h4', {}, 'The trade-off'),
-      card.frontier ? figure(card.frontier) : list(card.tradeOff),
-      Object.assign(
-        list(
-          card.rivals.map(rival => rival.description),
-          'ol',
-        ),
-        { type: 'A' },
-      ),
-    );
-  }
-  if (card.personalBests.length) {
-    parts.push(make('h4', {}, 'Compared with your earlier passes'), list(card.personalBests));
-  }
-  return [...parts, table('Scorecard', card.rows, { rivals: card.rivals })];
+/** @param {ScorecardData} card @param {boolean} isScratch A scratch copy sets no personal bests. */
+export function render({ rows, rivals, personalBests }, isScratch) {
+  const descriptions = rivals.map(rival => rival.description);
+  const legend = [
+    make('h4', {}, 'The other answers in the table'),
+    Object.assign(list(descriptions, 'ol'), { type: 'A' }),
+  ];
+  const bests = [make('h4', {}, 'Compared with your earlier passes'), list(personalBests)];
+  return [
+    ...(rivals.length ? legend : []),
+    table('Scorecard', rows, { rivals }),
+    ...(personalBests.length && !isScratch ? bests : []),
+  ];
 }

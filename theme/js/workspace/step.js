@@ -1,20 +1,22 @@
 // The workspace of one coding step: connects its editor, draft, runner and results.
 //
 // Its `data-state` is `ready`, `running`, `cancelled`, `not-judged`, `rejected`, `not-written`, `fails` or `passes`. A
-// `PageError`, such as a failed download or a wall-clock timeout, is `not-judged` and records nothing.
+// `PageError`, such as a failed download or a wall-clock timeout, is `not-judged` and records nothing. Neither does a
+// run of the scratch copy.
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
 import * as Recent from '../answers/recent.js';
 import * as Records from '../answers/records.js';
+import * as Scratch from '../answers/scratch.js';
 import * as Status from '../answers/status.js';
-import * as files from '../common/files.js';
 import { button, make } from '../common/make.js';
 import { onSaveKey } from '../common/save-key.js';
-import { store } from '../common/store.js';
-import * as Claim from './claim.js';
 import * as Dom from './dom.js';
-import * as Editor from './editor.js';
+import { Editors, MODIFIER } from './editors.js';
+import { Experiment } from './experiment.js';
+import * as FileActions from './file-actions.js';
+import { FollowUp } from './follow-up.js';
 import * as Help from './help.js';
 import { placeResults } from './layout.js';
 import { Results } from './results.js';
@@ -26,7 +28,6 @@ import * as Verdict from './verdict.js';
 import * as Versions from './versions.js';
 
 export class CodingStep {
-  static #MODIFIER = /Mac|iP/.test(navigator.platform) ? 'Cmd' : 'Ctrl';
   /** @type {AbortController | undefined} */
   #controller;
   #badge = make('span', { className: 'workspace-badge' });
@@ -41,46 +42,51 @@ export class CodingStep {
   #welcome = Dom.note();
   /** Repeats the welcome beside Run, for when the task covers the Result tab. */
   #prompt = make('span', { className: 'workspace-prompt' });
-  #followUp = make('div');
+  /** The graded answer's latest run, to show again after an experiment. @type {StepRun | undefined} */
+  #gradedRun;
 
   /** @param {StepSection} section @param {ExerciseStep} step @param {HTMLElement} nextLink */
   constructor({ element, panes, task }, step, nextLink) {
     this.host = element;
     this.panes = panes;
     this.step = step;
-    this.draft = Drafts.open(step);
+    this.graded = Drafts.open(step);
+    this.experiment = new Experiment(step, () => this.#switchEditor());
+    this.followUp = new FollowUp(step, this.graded, this.experiment, nextLink);
     task.prepend(button('Go to the code', () => this.editor.goToCode(), 'link workspace-skip'));
     this.help = new Tabs(`${step.kind}-help`, 'Task and help', [
       { name: 'Task', element: task },
-      ...Help.tabs(step, this.draft),
+      ...Help.tabs(step, { source: () => this.draft.text, isGraded: () => !this.#isScratch }),
     ]);
-    this.editor = Editor.create({
-      text: this.draft.text,
-      starter: step.starter,
-      api: step.api,
-      label: `${step.name}.rs. Press ${CodingStep.#MODIFIER} Enter to run, or Tab to leave the editor.`,
-      onEdit: text => {
-        // Text from an import or another tab is already in the draft.
-        if (text !== this.draft.text) Recent.touch(step.id);
-        this.draft.save(text);
-      },
-      onRun: () => this.#run(),
-    });
+    this.editors = new Editors(step, () => this.#run());
+    this.editor = this.editors.show(this.draft, this.#isScratch);
     /** @type {Results} */
-    this.results = new Results(step, this.#followUp, {
-      goTo: this.editor.goTo,
-      download: () => this.#download(),
+    this.results = new Results(step, this.followUp.element, {
+      goTo: problem => this.editor.goTo(problem),
+      download: () => this.#say(this.#file.download()),
       retry: () => {
         this.#runButton.focus();
         void this.#run();
       },
       showHelp: tab => this.help.select(tab, true),
     });
-    this.#followUp.append(step.claim ? Claim.panel(step, step.claim, this.draft) : '', nextLink);
+  }
+
+  get #isScratch() {
+    return Boolean(this.experiment.goal);
+  }
+
+  /** The text in the editor. @returns {Draft} */
+  get draft() {
+    return this.#isScratch ? this.experiment.copy : this.graded;
+  }
+
+  get #file() {
+    return (this.#isScratch ? FileActions.ofScratchCopy : FileActions.ofAnswer)(this.step, this.draft);
   }
 
   mount() {
-    const { panes, step, help, editor, results } = this;
+    const { panes, step, help, editor, results, experiment } = this;
     const header = make(
       'div',
       { className: 'workspace-header' },
@@ -89,10 +95,10 @@ export class CodingStep {
       make(
         'span',
         { className: 'workspace-file-actions' },
-        Versions.opener(step),
+        Versions.opener(step, () => this.#isScratch && experiment.switchTo(null)),
         make('a', { href: '../../rust-you-need.html#rust-in-the-browser' }, 'Runs a subset of Rust'),
-        button('Reset', () => this.#reset(), 'link'),
-        button('Download', () => this.#download(), 'link'),
+        button('Reset', () => this.#say(this.#file.reset()), 'link'),
+        button('Download', () => this.#say(this.#file.download()), 'link'),
       ),
     );
     const toolbar = make(
@@ -114,11 +120,13 @@ export class CodingStep {
       'div',
       { className: 'workspace-work' },
       header,
-      Versions.notice(step, this.draft),
-      editor.element,
+      experiment.banner,
+      Versions.notice(step, this.graded, experiment.copy),
+      this.editors.element,
       printed,
       toolbar,
       this.#status,
+      this.followUp.announcer,
     );
     const output = make('div', { className: 'workspace-output' }, this.#outdated, results.tabs.panels);
     panes.replaceChildren(
@@ -126,11 +134,12 @@ export class CodingStep {
       work,
     );
     placeResults({ help, results: results.tabs, output, work });
-    this.#runButton.title = `${CodingStep.#MODIFIER}+Enter`;
+    this.#runButton.title = `${MODIFIER}+Enter`;
     // This is only a warm-up: Run tries again and reports any failure.
-    editor.element.addEventListener('focusin', () => Simulator.load().catch(() => {}), { once: true });
-    onSaveKey(this.host, () => this.#saveAgain());
+    this.editors.element.addEventListener('focusin', () => Simulator.load().catch(() => {}), { once: true });
+    onSaveKey(this.host, () => this.#file.saveAgain());
     results.showMessage(this.#welcome);
+    this.followUp.show();
     Records.onChange(() => this.#refresh());
     this.#setState('ready');
     editor.showCode();
@@ -142,8 +151,37 @@ export class CodingStep {
     if (!isOpen) return;
     // A hidden editor has no size, so it can't be scrolled until now.
     this.editor.showFunction();
-    const isForClaim = Status.isClaimDue(this.step) || location.hash.endsWith('-claim');
-    if (isForClaim && Status.of(this.step) === 'solved') this.results.tabs.select('Result');
+    const isLinked = location.hash.endsWith('-claim');
+    const isForClaim = isLinked || (Status.isClaimDue(this.step) && !this.#isScratch);
+    const opensClaim = isForClaim && Status.of(this.step) === 'solved';
+    if (opensClaim || this.#isScratch) this.results.tabs.select('Result');
+    if (!opensClaim) return;
+    this.followUp.setClaimOpen(true);
+    // The page scrolls to the top as a step opens, and a verdict can push the claim out of view.
+    if (isLinked || this.results.run)
+      requestAnimationFrame(() => this.followUp.claim?.scrollIntoView({ block: 'nearest' }));
+  }
+
+  /** Swaps the graded answer and the scratch copy, or changes what the copy is for. */
+  #switchEditor() {
+    const { results, followUp } = this;
+    this.#controller?.abort();
+    this.#controller = undefined;
+    // Showing the graded answer's run first makes it the one that the copy's next run is compared with.
+    results.startAgain(this.#welcome);
+    if (this.#gradedRun) results.show(this.#gradedRun);
+    if (this.#isScratch) results.showMessage(this.#welcome);
+    followUp.show();
+    followUp.show(results.run);
+    followUp.setClaimOpen(false);
+    const editor = (this.editor = this.editors.show(this.draft, this.#isScratch));
+    this.#setState(results.run?.state ?? 'ready');
+    results.tabs.select('Result', !this.#isScratch);
+    editor.showCode();
+    if (!this.#isScratch) return this.#say('The editor has your graded answer again.');
+    editor.goToCode();
+    if (Scratch.isEdited(this.step, this.draft))
+      this.#say('This copy has your earlier edits. “Reset” starts it again.');
   }
 
   #refresh() {
@@ -153,18 +191,19 @@ export class CodingStep {
       results: { run },
     } = this;
     this.editor.setText(draft.text);
-    const status = (this.#badge.dataset.status = Status.of(step));
-    this.#badge.textContent = Status.label(step);
+    const status = (this.#badge.dataset.status = this.#isScratch ? 'scratch' : Status.of(step));
+    this.#badge.textContent = this.#isScratch ? 'Scratch copy' : Status.label(step);
     this.#outdated.hidden = !run || run.source === draft.text;
     this.host.classList.toggle('outdated', !this.#outdated.hidden);
-    this.#followUp.hidden = status !== 'solved' || this.host.dataset.state === 'running';
+    this.followUp.refresh(this.host.dataset.state === 'running');
     let purpose = 'check your answer. Edits are saved as you type, and `println!` prints under Result';
-    if (status === 'solved') purpose = 'see this answer’s results again';
+    if (status === 'scratch') purpose = 'check the scratch copy';
+    else if (status === 'solved') purpose = 'see this answer’s results again';
     else if (status === 'untouched' && !step.starter.includes('todo!('))
       purpose = 'see what goes wrong with the starter';
     this.#welcome.replaceChildren(
       'Press Run or ',
-      make('kbd', {}, CodingStep.#MODIFIER),
+      make('kbd', {}, MODIFIER),
       ' + ',
       make('kbd', {}, 'Enter'),
       ...Dom.withCode(` to ${purpose}.`),
@@ -188,33 +227,6 @@ export class CodingStep {
     document.addEventListener('dsr:answers', () => line.remove(), { once: true });
   }
 
-  /** @returns {import('../common/save-key.js').SaveOutcome} */
-  #saveAgain() {
-    const { step, draft } = this;
-    // Storing an untouched starter would mark the design as started.
-    const isUntouched = draft.text === step.starter && !Records.read(Records.keyOf('draft', step.id));
-    if (isUntouched && !store.saveError())
-      return { note: 'There is nothing to save yet. Your code is saved as you type.' };
-    return {
-      subject: 'Your code is',
-      saveError: isUntouched ? store.saveError() : draft.saveAgain(),
-      rescue: 'Download it before you leave this page.',
-      note: Status.isClaimDue(step) ? 'Your claim is saved when you commit it.' : '',
-    };
-  }
-
-  #reset() {
-    const isEdited = Drafts.answer(this.step) !== undefined;
-    Drafts.replace(this.step, this.step.starter);
-    this.#say(isEdited ? 'Reset. Your code is under “Other versions”.' : 'This is the starter file.');
-  }
-
-  #download() {
-    const { name, design, file } = this.step;
-    const saved = files.save(`${name}.rs`, this.draft.text, 'application/octet-stream');
-    this.#say(`Downloaded ${saved}. In a workbook folder, it replaces exercises/${design.folder}/${file}.`);
-  }
-
   async #run() {
     this.#controller?.abort();
     const controller = (this.#controller = new AbortController());
@@ -225,6 +237,10 @@ export class CodingStep {
     } = this;
     const progress = Dom.progress();
     Drafts.flush();
+    this.draft.save(source);
+    if (!this.#isScratch) this.#gradedRun = undefined;
+    this.followUp.show();
+    this.followUp.setClaimOpen(false);
     this.editor.markProblem(null);
     results.showMessage(progress.element);
     results.tabs.select('Result');
@@ -271,11 +287,17 @@ export class CodingStep {
     const hasVerdict = passed || result.state === 'fails';
     const card = hasVerdict && step.scorecard ? await Runner.scorecard(step, result) : null;
     signal.throwIfAborted();
+    // Switching editors aborts the run, so this is still the editor that the source came from.
+    const isScratch = this.#isScratch;
     const isStarter = Designs.hasStarterCode(step, source);
     if (!isStarter) Recent.touch(step.id);
-    if (hasVerdict && !isStarter)
+    if (hasVerdict && !isStarter && !isScratch)
       Records.recordVerdict(step.id, { passed, source, hasClaim: Boolean(step.claim), best: card?.best });
-    this.results.show({ ...result, source, isStarter, card });
+    const run = { ...result, source, isStarter, isScratch, card };
+    if (!isScratch) this.#gradedRun = run;
+    this.results.show(run);
+    this.followUp.show(run);
+    this.#refresh();
     if (source === this.draft.text && result.state !== 'not-written') {
       const fault = result.failure?.fault;
       // The Result tab gives the reason.
@@ -286,7 +308,9 @@ export class CodingStep {
 
   /** Reads the verdict to screen readers. @param {string} state */
   #finish(state) {
-    const parts = this.host.querySelectorAll('.workspace-result .workspace-verdict :is(h4, dd, .workspace-problem)');
+    const parts = this.host.querySelectorAll(
+      '.workspace-result .workspace-verdict :is(h4, dd, .workspace-problem, .workspace-price)',
+    );
     const summary = [...parts]
       .slice(0, 2)
       .map(part => part.textContent)

@@ -75,6 +75,8 @@ interface StepResult {
 interface StepRun extends StepResult {
   source: string;
   isStarter: boolean;
+  /** Whether the source is the scratch copy's, so that nothing was recorded. */
+  isScratch: boolean;
   card: ScorecardData | null;
 }
 
@@ -91,6 +93,7 @@ interface SimulatorResponses {
   compile: { tests: { name: string; ignored: boolean }[]; rejected?: CodeProblem };
   judge: TestOutcome;
   scorecard: ScorecardData;
+  customers: { summary: CustomerSummary | null };
   interval: { interval: number[]; problem?: string };
 }
 
@@ -121,11 +124,31 @@ interface ScoreRow {
 interface ScorecardData {
   rows: ScoreRow[];
   rivals: { letter: string; name: string; description: string }[];
-  tradeOff: string[];
+  /** What the answer pays, if it passes. */
+  price: string | null;
   personalBests: string[];
-  frontier: WorkspaceFigure | null;
   best: StepProgress['best'];
 }
+
+/** A `judge::customers::Row`. */
+interface CustomerRow {
+  name: string;
+  reason: string;
+  wants: string;
+  gets: string;
+  score: { met: boolean };
+}
+
+/** A `judge::customers::Summary`. */
+interface CustomerSummary {
+  rows: CustomerRow[];
+  /** The customer to try for, until that is done. */
+  asked: string | null;
+  outcome: string;
+}
+
+/** What the scratch copy is open for. `graded` is how the answer that it started from serves the customers. */
+type ExperimentGoal = { kind: 'claim' } | { kind: 'customers'; graded: CustomerSummary };
 
 interface MinimalSchedule {
   wrong: string;

@@ -114,6 +114,15 @@ export function findings(outcome, { card }, actions) {
   return [make('dl', {}, ...entries), fault?.line && !quoting ? located(fault, actions) : ''];
 }
 
+/** What a passing answer pays, and where the design takes that further. @param {ExerciseStep} step @param {StepRun} run */
+function price({ seeAlso }, { card }) {
+  const link = seeAlso && make('a', { href: `#workspace-${seeAlso.step}` }, `Open the ${seeAlso.step} step`);
+  return [
+    card?.price ? make('p', { className: 'workspace-price' }, ...withCode(card.price)) : '',
+    link ? make('p', {}, ...withCode(seeAlso.text.trim()), ' ', link) : '',
+  ];
+}
+
 /** @param {ExerciseStep} step @param {StepRun} run @param {Node | string} changes @param {ResultActions} actions */
 export function render(step, run, changes, actions) {
   const { state, tests, outcomes, rejected, failure } = run;
@@ -129,19 +138,17 @@ export function render(step, run, changes, actions) {
   if (failure) {
     const { scenario, test } = failure.verdict;
     const where = scenario?.headline ?? scenario?.description ?? `“${checkOf(step, test).title}”`;
-    return box(
-      false,
-      `${run.isStarter ? 'The starter fails' : 'Fails'} ${where}`,
-      changes,
-      ...findings(failure, run, actions),
-    );
+    const fails = run.isScratch ? 'The scratch copy fails' : run.isStarter ? 'The starter fails' : 'Fails';
+    return box(false, `${fails} ${where}`, changes, ...findings(failure, run, actions));
   }
   if (step.kind === 'attack')
     return box(true, 'Passes: your attack meets the task’s conditions', ...warnings(outcomes));
   const noun = step.kind === 'calculate' ? 'checks' : 'scenarios';
+  const passes = run.isScratch ? 'The scratch copy passes' : 'Passes';
   return box(
     true,
-    tests === 1 ? 'Passes' : `Passes ${tests === 2 ? 'both' : `all ${tests}`} ${noun}`,
+    tests === 1 ? passes : `${passes} ${tests === 2 ? 'both' : `all ${tests}`} ${noun}`,
+    ...price(step, run),
     changes,
     ...warnings(outcomes),
   );

@@ -8,9 +8,9 @@ import { button, make } from '../common/make.js';
 import { setText } from '../common/set-text.js';
 import * as Dom from './dom.js';
 
-/** @param {ExerciseStep} step */
-export function opener(step) {
-  const element = button('', () => browse(ofStep(step)), 'link');
+/** @param {ExerciseStep} step @param {() => void} [onRestore] */
+export function opener(step, onRestore) {
+  const element = button('', async () => (await browse(ofStep(step))) && onRestore?.(), 'link');
   Dom.live(() => {
     const { length } = ofStep(step);
     element.hidden = !length;
@@ -19,11 +19,12 @@ export function opener(step) {
   return element;
 }
 
-/** @param {ExerciseStep} step @param {Draft} draft */
-export function notice(step, draft) {
+/** @param {ExerciseStep} step @param {...Draft} drafts */
+export function notice(step, ...drafts) {
   const element = make('p', { className: 'workspace-notice', role: 'status' });
   function message() {
-    if (draft.conflicted) return 'You also edited this step in another tab: see “Other versions”.';
+    if (drafts.some(({ conflicted }) => conflicted))
+      return 'You also edited this step in another tab: see “Other versions”.';
     return Status.of(step) === 'untouched' ? '' : lossWarning('export your answers to keep them');
   }
   Dom.live(() => {
