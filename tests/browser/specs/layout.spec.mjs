@@ -55,7 +55,7 @@ test('the result is a tab beside the task, and moves below the editor in a small
 
   await page.setViewportSize({ width: 360, height: 700 });
   await expect(openTabs).toHaveText(['Task', 'Result']);
-  await expect(learner.step.locator('.cm-editor ~ .workspace-output .selected')).toBeFocused();
+  await expect(learner.step.locator('.workspace-editor ~ .workspace-output .selected')).toBeFocused();
   await page.setViewportSize({ width: 900, height: 600 });
   await expect(openTabs).toHaveText(['Result']);
   await page.keyboard.press('Shift+Tab');
