@@ -345,7 +345,11 @@ pub(crate) static RECOVERY_TIME: Metric<Measured, Time> = Metric {
     measure: recovery_time,
     to_number: Time::as_secs,
     unit: "s",
-    format: |value, _| format_time(value),
+    // The windows start on whole seconds, so more digits would be false precision.
+    format: |value, _| match value {
+        Time::MAX => NOT_RECOVERED.into(),
+        value => format!("{:.0} s", value.as_secs()),
+    },
     phrase: "to recover",
 };
 
