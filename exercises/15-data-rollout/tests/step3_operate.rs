@@ -40,13 +40,14 @@ fn contains_a_crash_loop() {
 
 /// After 3 h with the rows, a machine's error rate climbs to 100% over 30 minutes. In any scenario,
 /// the on-call engineer activates the kill switch 20 minutes after a change makes 2% of all
-/// requests fail.
+/// requests fail. The share of the fleet that gets the change is measured, but has no limit.
 #[test]
 fn contains_a_slow_leak() {
     operate::slow_leak()
         .run(answer)
         .harm(at_most(0.5))
         .data_freeze(at_most(hours(1)))
+        .measure_reach()
         .assert_passes();
 }
 

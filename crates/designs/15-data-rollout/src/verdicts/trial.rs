@@ -276,11 +276,27 @@ static LATER_STAGE_HARM: Metric<Measured, f64> = Metric {
         success_share: false,
         ask: "for how long does your policy watch the second and third stages?",
     },
-    measure: |e| e.later_stage_harm.expect("the scenario has a regional fault"),
+    // This measure has no noise, so unless it is rounded, the price presents 0.11 as a clear gain over 0.12.
+    measure: |e| (10.0 * e.later_stage_harm.expect("the scenario has a regional fault")).round() / 10.0,
     to_number: |value| value,
     unit: "fleet-minutes",
-    format: |value, _| format_harm(value),
+    format: |value, _| format!("{value:.1} fleet-minutes"),
     phrase: "of harm in 72 h, if the fault appears only in a later stage",
+};
+
+static REACH: Metric<Measured, f64> = Metric {
+    objective: Objective {
+        key: "reach",
+        axis: Axis::Failure,
+        name: "share of the fleet reached",
+        success_share: false,
+        ask: "which stage is the change in when its first machines begin to fail?",
+    },
+    measure: |e| e.totals.reach().0,
+    to_number: |value| value,
+    unit: "%",
+    format: |value, _| format_percent(Percent(value)),
+    phrase: "of the fleet got the change",
 };
 
 pub(crate) static MANUAL_REPAIRS: Metric<Measured, f64> = Metric {
@@ -405,5 +421,11 @@ impl Trial {
     /// because the task lets a policy trade it for a faster rollout.
     pub fn measure_later_stage_harm(self) -> Self {
         Self(self.0.record_cost(&LATER_STAGE_HARM))
+    }
+
+    /// Adds the share of the fleet that got the change to the scorecard. It has no limit, because the task limits only
+    /// the harm, which stays low if a gradual fault is reverted before the later machines fail.
+    pub fn measure_reach(self) -> Self {
+        Self(self.0.record_cost(&REACH))
     }
 }

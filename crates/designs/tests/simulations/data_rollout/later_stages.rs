@@ -1,6 +1,6 @@
-//! Shorter bakes in the later stages pass, but the scorecard shows what they cost.
+//! Shorter bakes pass, but the scorecard shows what they cost.
 
-use designs::data_rollout::{Answer, operate};
+use designs::data_rollout::{Answer, Next, Observation, Policy, hours, operate};
 use judge::score::{Score, Standing};
 
 #[rustfmt::skip]
@@ -37,4 +37,26 @@ fn the_shorter_the_later_bakes_the_worse_the_score() {
     assert_eq!(half_an_hour.standing(&four_hours), Standing::Worse);
     // The limit on the same fault's harm when it shows in the canary.
     assert!(four_hours.value < 0.5, "{four_hours:?}");
+}
+
+/// The reference, but it leaves the first stage before the leak appears.
+struct ShortCanary(Answer);
+
+impl Policy for ShortCanary {
+    fn next(&mut self, seen: &Observation) -> Next {
+        if seen.stage == 1 && seen.in_stage >= hours(2) {
+            return Next::Advance;
+        }
+        self.0.next(seen)
+    }
+}
+
+#[test]
+fn a_leak_that_outlasts_the_first_bake_reaches_the_second_stage() {
+    let reach = |answer: fn() -> Answer| {
+        let report = operate::slow_leak().run(answer).measure_reach().report();
+        report.objectives[0].value_text.clone()
+    };
+    assert_eq!(reach(reference::answer), "1%");
+    assert_eq!(reach(|| Box::new(ShortCanary(reference::answer()))), "10%");
 }
