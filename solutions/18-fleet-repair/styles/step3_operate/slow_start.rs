@@ -1,6 +1,9 @@
 //! Another way: when much of the fleet fails at once, try eight reboots immediately, and raise the
 //! budget only after several have worked.
 //!
+//! It trusts those first reboots. An update that lets nodes pass a check before they hang gets a
+//! budget of 45, which is nearly all of the 50 spare nodes.
+//!
 //! The model leaves out the quorum check that a serving node needs before either repair.
 
 use designs::fleet_repair::{Action, Answer, Node, Policy, State, Time, minutes};
@@ -35,7 +38,7 @@ impl Policy for Controller {
             }
             return Action::Wait;
         }
-        // Transient faults don't strike this many nodes together, so a mass failure needs no grace period.
+        // Skipping the grace period saves five minutes, but a brief network fault then costs needless reboots.
         if node.in_state < minutes(5) && !self.is_mass_failure {
             return Action::Wait;
         }
