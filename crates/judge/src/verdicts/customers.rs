@@ -67,10 +67,11 @@ impl Row {
         } else {
             ""
         };
+        let scenario = report.description().map_or_else(String::new, |text| format!(" {text}"));
         Some(Row {
             name: customer.name.clone(),
             reason: customer.reason.clone(),
-            wants: format!("Wants {} to be {} {}.", result.name, limit(result), report.situation()),
+            wants: format!("Wants {}{scenario}.", goal(result)),
             gets: score.unbroken_text() + note,
             score,
             measure: result.name.clone(),
@@ -83,11 +84,12 @@ impl Row {
     }
 
     fn change_from(&self, before: &Score) -> String {
-        let (measure, now) = (&self.measure, self.score.unbroken_text());
-        if before.text == self.score.text {
+        let measure = &self.measure;
+        let [then, now] = [before, &self.score].map(|score| without_repeated_unit(&score.unbroken_text(), measure));
+        if then == now {
             format!("{measure} stayed at {now}")
         } else {
-            format!("{measure} went from {} to {now}", before.unbroken_text())
+            format!("{measure} went from {then} to {now}")
         }
     }
 }
@@ -95,22 +97,39 @@ impl Row {
 /// The step's own test may have pooled more or fewer runs, and the price quotes that. Showing its figure keeps one
 /// screen from having two values for a measure, unless they are on different sides of the customer's limit.
 fn as_the_step_prints_it(report: &Report, reports: &[Report]) -> Option<ObjectiveResult> {
-    let own = report.objectives.first()?;
+    // A panic, a timeout or an invalid answer replaces the customer's objective with a broken rule.
+    let own = report.objectives.first().filter(|own| !own.is_rule())?;
     let steps = reports
         .iter()
         .filter(|other| !other.test.starts_with(PREFIX) && other.description() == report.description());
-    let agrees =
-        |result: &&ObjectiveResult| result.key == own.key && (result.value < own.limit) == (own.value < own.limit);
+    let is_beyond = |value: f64| match own.direction {
+        Direction::AtMost => value > own.limit,
+        Direction::AtLeast => value < own.limit,
+    };
+    let agrees = |result: &&ObjectiveResult| result.key == own.key && is_beyond(result.value) == is_beyond(own.value);
     let shown = steps.flat_map(|other| &other.objectives).find(agrees).unwrap_or(own);
     let ObjectiveResult { value, value_text, uncertainty, .. } = shown.clone();
     Some(ObjectiveResult { value, value_text, uncertainty, ..own.clone() })
 }
 
-fn limit(result: &ObjectiveResult) -> String {
+fn goal(result: &ObjectiveResult) -> String {
+    let name = &result.name;
     if (result.direction, result.limit) == (Direction::AtMost, 0.0) {
-        return result.limit_text.clone();
+        return format!("no {name}");
     }
-    result.requirement()
+    format!("{name} to be {}", without_repeated_unit(&result.requirement(), name))
+}
+
+/// Drops a unit that the measure has just named, as in "failed writes went from 1 write to 120 writes".
+fn without_repeated_unit(value: &str, measure: &str) -> String {
+    let is_named = |unit: &str| {
+        let mut words = measure.split(' ');
+        words.any(|word| word.len() > 2 && (word == unit || word.strip_suffix('s') == Some(unit)))
+    };
+    let split = value
+        .rsplit_once(char::is_whitespace)
+        .filter(|(_, unit)| is_named(unit));
+    split.map_or(value, |(number, _)| number).into()
 }
 
 /// How an answer that passes its step serves the two customers, and what comes next.

@@ -288,15 +288,18 @@ impl Report {
         self.scenario.as_ref()?.description.as_deref()
     }
 
-    /// The scenario's description, or else a phrase made from the test's name.
+    /// A heading for its results: the scenario's description, or else the test's name in words.
     pub fn situation(&self) -> String {
-        let fallback = || format!("in {}", self.test.replace('_', " "));
+        let fallback = || self.test.replace('_', " ");
         self.description().map_or_else(fallback, str::to_owned)
     }
 
     /// One of its objectives with the scenario: "p99 latency in steady state".
     pub fn measure(&self, result: &ObjectiveResult) -> String {
-        format!("{} {}", result.name, self.situation())
+        match self.description() {
+            Some(description) => format!("{} {description}", result.name),
+            None => format!("{} in {}", result.name, self.situation()),
+        }
     }
 
     /// Asserts that the answer passed. If `DSR_VERDICTS` names a directory, the report is also written there as JSON.

@@ -93,3 +93,39 @@ fn a_customer_gets_the_figure_that_the_price_quotes_unless_that_contradicts_the_
         assert_eq!(Row::of(&in_source(SOURCE)[0], &all).unwrap().gets, shown);
     }
 }
+
+#[test]
+fn a_figure_beyond_the_limit_does_not_replace_one_that_is_exactly_on_it() {
+    let [_, mut step] = reports((99.0, 9.5));
+    step.verdict.test = "helps_while_errors_persist".into();
+    let all = [&reports((99.0, 9.0))[..], &[step]].concat();
+    assert_eq!(Row::of(&in_source(SOURCE)[1], &all).unwrap().gets, "9%");
+}
+
+#[test]
+fn an_answer_that_panics_has_no_result() {
+    let mut reports = reports((99.0, 8.0));
+    reports[0].objectives = vec![ObjectiveResult::rule("panics", true)];
+    assert_eq!(summarise(&in_source(SOURCE), &reports, &[]), None);
+}
+
+#[test]
+fn a_unit_that_the_measure_names_is_not_repeated() {
+    let row = |name: &str, unit: &str, value: f64, limit: f64| {
+        let text = |value| format!("{value} {}", if value == 1.0 { &unit[..unit.len() - 1] } else { unit });
+        let mut reports = reports((99.0, 8.0));
+        reports[1].objectives = vec![ObjectiveResult::exact("key", name, value, at_most(limit), unit, text)];
+        Row::of(&in_source(SOURCE)[1], &reports).unwrap()
+    };
+    let writes = |value, limit| row("failed writes", "writes", value, limit);
+    assert_eq!(writes(120.0, 0.0).wants, "Wants no failed writes.");
+    assert_eq!(writes(120.0, 5.0).wants, "Wants failed writes to be at most 5.");
+    assert_eq!(
+        writes(120.0, 0.0).change_from(&writes(1.0, 0.0).score),
+        "failed writes went from 1 to 120"
+    );
+    assert_eq!(
+        row("delay beyond 5 s", "s", 9.0, 2.0).wants,
+        "Wants delay beyond 5 s to be at most 2 s."
+    );
+}

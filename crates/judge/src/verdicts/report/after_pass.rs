@@ -6,9 +6,12 @@ use super::ending::{is_step, names_in};
 use crate::after_pass::{Customers, ObjectiveId, Price, SeeAlso};
 use crate::customers::{self, CONFLICT, Customer, PREFIX, QUESTION, Row};
 use crate::verdict::TestId;
-use crate::{price, text};
+use crate::{price, test_file, text};
 use serde::Deserialize;
 use std::path::{Path, PathBuf};
+
+#[cfg(test)]
+mod tests;
 
 #[derive(Deserialize)]
 struct Manifest {
@@ -51,7 +54,7 @@ impl Declared {
     }
 
     /// The paragraphs that follow a pass, each with a blank line after it. There is at least one report.
-    pub(super) fn text(&self, reports: &[Report], package: &str) -> String {
+    pub(super) fn text(&self, reports: &[Report], source: &str, package: &str) -> String {
         let frontier = || Some(Price::of_frontier(self.scorecard.as_ref()?.frontier.as_ref()?));
         let price = self.price.clone().or_else(frontier).and_then(|price| {
             let alternatives = price::read_alternatives(&design_folder(&reports[0]), &self.kind);
@@ -63,7 +66,14 @@ impl Declared {
                 "",
                 "Optional: two customers want opposite things. See which one you satisfy:",
             );
-            format!("{invitation}{command} {} -- --ignored {PREFIX}\n", reports[0].step)
+            // `--ignored` would leave out a customer whose `#[ignore]` has been deleted.
+            let runs_by_default = |test: &test_file::Test| test.name.starts_with(PREFIX) && !test.is_ignored;
+            let flag = if test_file::tests(source).iter().any(runs_by_default) {
+                "--include-ignored"
+            } else {
+                "--ignored"
+            };
+            format!("{invitation}{command} {} -- {flag} {PREFIX}\n", reports[0].step)
         });
         let see_also = self.see_also.as_ref().and_then(|SeeAlso { step, text }| {
             let files = names_in(Path::new("tests"), is_step);
@@ -82,8 +92,30 @@ fn row_text(row: &Row) -> String {
 
 /// Why a customer's test failed, or `None` if the answer did not run.
 pub(super) fn unsatisfied(customer: &Customer, report: &Report) -> Option<String> {
-    let advice = format!("{CONFLICT} Expect one of their tests to fail. The step passes without them.");
+    let advice = format!("{CONFLICT} Their tests are optional, and don't affect the step's verdict.");
     Some(row_text(&Row::of(customer, std::slice::from_ref(report))?) + &wrapped("", &advice))
+}
+
+/// The results under a warning, because an answer that fails the step can satisfy either customer, or both.
+fn results(rows: &[Row], step: &str, package: &str) -> String {
+    let warning = "A customer is satisfied only if the step passes too, so check that first:";
+    let rows: String = rows.iter().map(row_text).collect();
+    format!("{warning}\ncargo test -p {package} --test {step}\n\nIf it does:\n{rows}")
+}
+
+/// The result of a customer whose test passed, if the harness's `arguments` leave out the other's.
+pub(super) fn one_customer(
+    customers: &[Customer],
+    report: &Report,
+    arguments: &[String],
+    package: &str,
+) -> Option<String> {
+    let is_selected = |customer: &&Customer| arguments.iter().any(|filter| customer.test.contains(filter));
+    let [customer] = Vec::from_iter(customers.iter().filter(is_selected))[..] else {
+        return None;
+    };
+    let row = Row::of(customer, std::slice::from_ref(report)).filter(|_| report.passed)?;
+    Some(results(&[row], &report.step, package))
 }
 
 /// How the answer serves the two customers, once both have a result.
@@ -93,17 +125,19 @@ pub(super) fn both_customers(customers: &[Customer], reports: &[Report], package
     let summary = customers::summarise(customers, reports, &[])?;
     let Report { verdict, .. } = reports.first()?;
     let short = TestId { step: verdict.step.clone(), test: verdict.test.clone() }.short(&verdict.design);
-    let ask = summary.asked.map_or_else(String::new, |name| {
-        format!(" If you haven't yet, try for {name}, and see what the other loses.")
-    });
+    let next = match summary.asked {
+        Some(name) => {
+            let ask = format!(
+                "If you haven't yet, try for {name}, and see what the other loses. \
+                 To keep a copy of a passing answer before you edit it:"
+            );
+            format!("{}cargo learn check {short}\n", wrapped("", &ask))
+        }
+        None => wrapped("", "We know of no answer that satisfies both and passes the step."),
+    };
     Some(format!(
-        "{}\n{}cargo test -p {package} --test {}\n\n{}cargo learn customers {short} --view\n",
-        summary.rows.iter().map(row_text).collect::<String>(),
-        wrapped(
-            "",
-            &format!("{}{ask} A win counts only if the step still passes:", summary.outcome)
-        ),
-        verdict.step,
+        "{}\n{next}\n{}cargo learn customers {short} --view\n",
+        results(&summary.rows, &verdict.step, package),
         wrapped("", &format!("{QUESTION} Decide, and then read our view:")),
     ))
 }

@@ -46,7 +46,7 @@ pub(super) fn record(report: &Report, package: &str) {
     let failures = Vec::from_iter(tests.iter().filter_map(|test| reports.get(*test)).filter(|r| !r.passed));
     let outcome = match failures[..] {
         [] if is_last => {
-            let after_pass = declared.text(&Vec::from_iter(reports.values().cloned()), package);
+            let after_pass = declared.text(&Vec::from_iter(reports.values().cloned()), &source, package);
             Some(ending::text(report, package, &after_pass))
         }
         [] if env::args()
@@ -78,7 +78,8 @@ fn record_customer(customer: &Customer, customers: &[Customer], report: &Report,
     static REPORTS: Mutex<Vec<Report>> = Mutex::new(Vec::new());
     let mut reports = REPORTS.lock().unwrap_or_else(PoisonError::into_inner);
     reports.push(report.clone());
-    if let Some(summary) = after_pass::both_customers(customers, &reports, package) {
+    let alone = || after_pass::one_customer(customers, report, &Vec::from_iter(env::args().skip(1)), package);
+    if let Some(summary) = after_pass::both_customers(customers, &reports, package).or_else(alone) {
         show(&summary);
     }
     drop(reports);

@@ -128,3 +128,10 @@ fn a_miss_within_the_tolerance_is_explained() {
         "≈ p99 latency: 1.25 s ± 0.20 s (required: at most 1.00 s; too close to call)"
     );
 }
+
+#[test]
+fn results_without_a_scenario_are_headed_by_the_tests_name() {
+    let test = crate::verdict::TestId { step: "step3_operate".into(), test: "handles_a_spike".into() };
+    let report = Report::from(Verdict::pass("06-backlogged-pipeline", &test));
+    assert_eq!(report.situation(), "handles a spike");
+}
