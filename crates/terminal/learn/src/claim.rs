@@ -5,7 +5,7 @@ mod rerun;
 pub(crate) use rerun::rerun;
 
 use crate::check::{self, Compiled, Program, Session, Suite};
-use crate::scorecard;
+use crate::{passing, scorecard};
 use anyhow::{Context, Result, anyhow, bail};
 use cli_support::term::{Tone, say};
 use cli_support::{Outcome, clock};
@@ -250,6 +250,10 @@ impl<'a> Stage<'a> {
             say(&not_passing(session, at));
             return Ok(None);
         }
+        // The result invites an edit, and `check` may never have seen this text.
+        if let Some(text) = &program.answer {
+            passing::set_text(session, at, text);
+        }
         let unmeasured = "Nothing was committed, because your answer could not be measured in the claim's scenario.";
         let Some(measured) = self
             .measure(program.path(), unmeasured, stop)
@@ -307,13 +311,21 @@ impl<'a> Stage<'a> {
     fn rerun_invitation(&self, key: Option<&str>) -> String {
         let (term, short) = (&self.session.term, self.session.catalogue.short(self.at));
         let text = "To try for a different result, edit your answer and";
-        match key {
-            Some(key) => term.hang("", 2, &format!("{text} press {key}.")),
-            None => {
-                term.hang("", 2, &format!("{text} rerun this scenario:"))
-                    + &term.command("", 4, &format!("cargo learn claim {short} --rerun"))
-            }
+        if let Some(key) = key {
+            return term.hang("", 2, &format!("{text} press {key}."));
         }
+        let mut out = term.hang("", 2, &format!("{text} rerun this scenario:"))
+            + &term.command("", 4, &format!("cargo learn claim {short} --rerun"));
+        // The claim may have been committed in the page, or by an earlier release.
+        if passing::text(self.session, self.at).is_none() {
+            out += &term.hang(
+                "",
+                2,
+                "Before you edit, check the step, which keeps a copy of a passing answer:",
+            );
+            out += &term.command("", 4, &format!("cargo learn check {short}"));
+        }
+        out
     }
 
     fn result(&self, claim: &Committed) -> String {

@@ -27,7 +27,7 @@ pub(super) struct Builds {
 pub(crate) struct Program {
     executable: Executable,
     /// The Rust answer that was compiled, if that is known. The file may be saved again while the tests run.
-    pub(super) answer: Option<String>,
+    pub(crate) answer: Option<String>,
 }
 
 impl Program {

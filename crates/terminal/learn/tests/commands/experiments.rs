@@ -186,6 +186,23 @@ fn a_rerun_is_shown_beside_the_committed_result_and_changes_nothing() {
     assert_eq!(claim_points(&fixture), 3);
 }
 
+#[test]
+fn a_claim_does_not_invite_an_edit_that_could_lose_the_only_passing_answer() {
+    // An earlier release kept no text.
+    let fixture = solved();
+    fs::remove_file(fixture.path(KEPT)).unwrap();
+    measure(&fixture, 31);
+    let out = fixture.learn(&["claim", "02/operate", "10", "20"]).out;
+    assert!(out.contains("--rerun") && !out.contains("Before you edit"), "{out}");
+    break_answer(&fixture);
+    fixture.learn(&["restore", "02/operate"]);
+    assert_eq!(fixture.read(OPERATE), PASSING);
+
+    fs::remove_file(fixture.path(KEPT)).unwrap();
+    let out = fixture.learn(&["claim", "02/operate"]).out;
+    assert!(out.contains("Before you edit, check the step"), "{out}");
+}
+
 #[cfg(unix)]
 #[test]
 fn the_screen_reruns_a_claim_and_says_how_to_undo_a_failing_edit() {
