@@ -13,9 +13,6 @@ pub(super) fn show(session: &Session, judged: &StepResult, program: &Path, forma
     if !price.is_empty() {
         say(&format!("\n{price}\n"));
     }
-    for line in &judged.observed {
-        say(&session.term.hang("", 2, line));
-    }
     // The other formats have no place for them.
     if format == Format::Human {
         match customers::measure(session, judged.at, &judged.reports, program, stop) {
@@ -23,6 +20,9 @@ pub(super) fn show(session: &Session, judged: &StepResult, program: &Path, forma
             Ok(None) => {}
             Err(error) => say(&(note(session, &error) + "\n")),
         }
+    }
+    for line in &judged.observed {
+        say(&session.term.hang("", 2, line));
     }
 }
 

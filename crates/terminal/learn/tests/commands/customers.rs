@@ -94,6 +94,16 @@ fn a_pass_asks_for_the_missed_customer_and_a_win_shows_what_the_other_lost() {
 }
 
 #[test]
+fn a_note_on_the_pass_does_not_come_between_the_price_and_the_customers() {
+    let fixture = with_customers();
+    let mut noted = report("noted", &[]);
+    noted["observed"] = "The search covers one row.".into();
+    fs::write(fixture.path("fake/verdicts/noted.json"), noted.to_string()).unwrap();
+    let out = shown(&fixture, &["check", "02/operate"]);
+    assert!(out.find("Try for").unwrap() < out.find("one row").unwrap(), "{out}");
+}
+
+#[test]
 fn our_view_needs_no_pass_and_no_build() {
     let fixture = with_customers();
     let out = shown(&fixture, &["customers", "02/operate", "--view"]);

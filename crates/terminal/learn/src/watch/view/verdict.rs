@@ -167,10 +167,12 @@ impl View {
             .iter()
             .find(|(_, step)| *step == see_also)
             .map(|(command, _)| command.key());
-        let mut parts = vec![price::text(session, &run.result, key), observed];
+        let mut parts = vec![price::text(session, &run.result, key)];
         if let Some(summary) = &self.customers {
             parts.push(customers::text(session, at, summary, Some(Command::Reveal.key())));
         }
+        // A long note would push the customers out of a small window.
+        parts.push(observed);
         if session.catalogue.kind(at) == StepKind::Predict {
             if !self.revealed.is_empty() {
                 parts.push(reveal::table(term, &self.revealed));
