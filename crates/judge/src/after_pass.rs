@@ -16,11 +16,14 @@ pub struct Price {
 }
 
 impl Price {
-    /// Lists two measures by name, for a scorecard that has a `frontier` instead of a price.
-    pub fn of_frontier(frontier: &[ObjectiveId; 2]) -> Price {
-        let [first, second] = frontier.each_ref().map(|id| format!("{}.{}", id.test, id.objective));
+    /// A step's declared price, or else one that lists the two measures of its scorecard's `frontier` by name.
+    pub fn of_step(declared: Option<&Price>, frontier: Option<&[ObjectiveId; 2]>) -> Option<Price> {
+        if declared.is_some() {
+            return declared.cloned();
+        }
+        let [first, second] = frontier?.each_ref().map(|id| format!("{}.{}", id.test, id.objective));
         let yours = format!("Your results: {{{first}}} ({{{first}.name}}), and {{{second}}} ({{{second}.name}}).");
-        Price { yours, other: String::new() }
+        Some(Price { yours, other: String::new() })
     }
 }
 

@@ -112,6 +112,7 @@ fn customer_checkout() {
     operate::errors_persist()
         .run(answer)
         .success_rate(at_least(percent(97)))
+        .without_tolerance()
         .assert_passes();
 }
 
@@ -123,6 +124,7 @@ fn customer_platform() {
     operate::errors_persist()
         .run(answer)
         .retry_rate(at_most(percent(9)))
+        .without_tolerance()
         .assert_passes();
 }
 

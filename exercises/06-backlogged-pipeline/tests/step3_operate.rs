@@ -91,6 +91,7 @@ fn customer_reminders() {
     operate::traffic_spike()
         .run(answer)
         .notifications_on_time(at_least(percent(92)))
+        .without_tolerance()
         .assert_passes();
 }
 
@@ -101,6 +102,7 @@ fn customer_login() {
     operate::traffic_spike()
         .run(answer)
         .slow_notifications(at_most(percent(25)))
+        .without_tolerance()
         .assert_passes();
 }
 

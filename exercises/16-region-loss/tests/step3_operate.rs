@@ -179,6 +179,7 @@ fn customer_bidding() {
     operate::without_machines()
         .run(answer)
         .healthy_region_latency(at_most(ms(250)))
+        .without_tolerance()
         .assert_passes();
 }
 
@@ -189,6 +190,7 @@ fn customer_payroll() {
     operate::without_machines()
         .run(answer)
         .minutes_lost(at_most(9.0))
+        .without_tolerance()
         .assert_passes();
 }
 

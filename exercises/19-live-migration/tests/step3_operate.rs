@@ -139,6 +139,7 @@ fn customer_checkout() {
     operate::long_transaction()
         .run(answer)
         .switch_time(at_most(secs(5)))
+        .without_tolerance()
         .assert_passes();
 }
 
@@ -149,6 +150,7 @@ fn customer_billing() {
     operate::long_transaction()
         .run(answer)
         .failed_writes(at_most(0))
+        .without_tolerance()
         .assert_passes();
 }
 

@@ -47,7 +47,7 @@ pub struct Row {
     pub reason: String,
     /// Its limit, as a sentence.
     pub wants: String,
-    /// The answer's result, with a note if it meets the limit only within the noise.
+    /// The answer's result.
     pub gets: String,
     /// The result, to keep and pass to [`summarise`] as an earlier one.
     pub score: Score,
@@ -62,17 +62,12 @@ impl Row {
         let report = reports.iter().find(|report| report.test == customer.test)?;
         let result = &as_the_step_prints_it(report, reports)?;
         let score = Score::of(&report.test, result);
-        let note = if result.is_within_noise() {
-            " (too close to call)"
-        } else {
-            ""
-        };
         let scenario = report.description().map_or_else(String::new, |text| format!(" {text}"));
         Some(Row {
             name: customer.name.clone(),
             reason: customer.reason.clone(),
             wants: format!("Wants {}{scenario}.", goal(result)),
-            gets: score.unbroken_text() + note,
+            gets: score.unbroken_text(),
             score,
             measure: result.name.clone(),
         })

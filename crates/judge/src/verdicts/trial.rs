@@ -312,6 +312,16 @@ impl<E: Evidence> Trial<E> {
         self
     }
 
+    /// Fails the objectives checked so far that meet their limits only within the sampling noise.
+    #[must_use]
+    pub fn without_tolerance(mut self) -> Self {
+        for CheckedObjective { result, .. } in &mut self.checked {
+            result.met &= !result.is_within_noise();
+            result.uncertainty = result.uncertainty.map(|noise| Uncertainty { tolerance: 0.0, ..noise });
+        }
+        self
+    }
+
     /// Whether the verdict is too close to call and needs more runs.
     pub fn is_open(&self) -> bool {
         for checked in &self.checked {

@@ -163,8 +163,11 @@ pub struct Step {
 impl Step {
     /// What a pass says that the answer pays. Choose and operate steps have one.
     pub fn price(&self) -> Option<Price> {
-        let frontier = || Some(Price::of_frontier(self.scorecard.as_ref()?.frontier.as_ref()?));
-        self.price.clone().or_else(frontier)
+        let frontier = self
+            .scorecard
+            .as_ref()
+            .and_then(|scorecard| scorecard.frontier.as_ref());
+        Price::of_step(self.price.as_ref(), frontier)
     }
 }
 

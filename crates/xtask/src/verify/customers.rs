@@ -12,7 +12,7 @@ use crate::workspace::Workspace;
 use anyhow::Result;
 use judge::customers::{self, Customer};
 use judge::report::SKIP_DIAGNOSIS;
-use judge::test_file;
+use judge::{Report, test_file};
 
 /// The fewest sets of seeds on which a winner must satisfy its customer.
 const MIN_POOLS: u64 = 3;
@@ -53,10 +53,9 @@ pub(super) fn check(
             let settings = [("DSR_POOL", pool.to_string()), (SKIP_DIAGNOSIS, "1".into())];
             let ran = binaries.run("all", &sandbox.root.join("wrong"), &[&filter, "--ignored"], &settings)?;
             let summary = customers::summarise(&pair, &ran.verdicts, &[]);
-            let Some(summary) = summary.filter(|_| ran.verdicts.iter().all(|report| report.objectives.len() == 1))
-            else {
+            let Some(summary) = summary.filter(|_| ran.verdicts.iter().all(is_strict_goal)) else {
                 return Ok(vec![format!(
-                    "{step}/{answer}: each customer's test must measure exactly one objective"
+                    "{step}/{answer}: each customer's test must measure exactly one objective, `.without_tolerance()`"
                 )]
                 .into());
             };
@@ -69,6 +68,10 @@ pub(super) fn check(
         records.push(Record { answer, met });
     }
     Ok(CheckResult { problems: problems(&pair, &records), report })
+}
+
+fn is_strict_goal(report: &Report) -> bool {
+    matches!(&report.objectives[..], [goal] if goal.uncertainty.is_none_or(|noise| noise.tolerance == 0.0))
 }
 
 fn pair_in(source: &str) -> Result<[Customer; 2], Problem> {

@@ -62,7 +62,7 @@ fn the_other_answer_is_the_one_that_shows_most() {
 
 #[test]
 fn a_frontier_lists_its_two_measures_by_name() {
-    let price = Price::of_frontier(&["spike.wait", "spike.on_time"].map(id_of));
+    let price = Price::of_step(None, Some(&["spike.wait", "spike.on_time"].map(id_of))).unwrap();
     assert_eq!(
         text(&price, &reports(86.0, 1.0), &[]).unwrap(),
         "Your results: 1\u{a0}s (median wait in spike), and 86% (on time in spike)."

@@ -55,8 +55,11 @@ impl Declared {
 
     /// The paragraphs that follow a pass, each with a blank line after it. There is at least one report.
     pub(super) fn text(&self, reports: &[Report], source: &str, package: &str) -> String {
-        let frontier = || Some(Price::of_frontier(self.scorecard.as_ref()?.frontier.as_ref()?));
-        let price = self.price.clone().or_else(frontier).and_then(|price| {
+        let frontier = self
+            .scorecard
+            .as_ref()
+            .and_then(|scorecard| scorecard.frontier.as_ref());
+        let price = Price::of_step(self.price.as_ref(), frontier).and_then(|price| {
             let alternatives = price::read_alternatives(&design_folder(&reports[0]), &self.kind);
             price::text(&price, reports, &alternatives.unwrap_or_default())
         });

@@ -77,7 +77,7 @@ fn passing_verdict_records_margins() {
 #[test]
 fn a_close_call_allows_at_most_twice_the_failures() {
     // Eleven perfect runs and one bad one always miss a limit of 99% by less than a standard error.
-    let passes_with = |bad: f64| {
+    let trial_with = |bad: f64| {
         let mean = |sum: f64, runs: f64| Runs { cost: 0.0, good: sum / runs };
         let total = 1_100.0 + bad;
         let one = |seed| {
@@ -86,11 +86,18 @@ fn a_close_call_allows_at_most_twice_the_failures() {
         };
         let pooled = Pooled { together: mean(total, 12.0), runs: (1..=12).map(one).collect() };
         let place = TestId { step: "step2_operate".into(), test: "t".into() };
-        Trial::of(place, MISCONCEPTIONS, Ok(pooled))
-            .look(&GOOD, at_least(99.0), |e| e.good, |v| v, |v| v.to_string(), "good")
-            .verdict()
-            .passed
+        Trial::of(place, MISCONCEPTIONS, Ok(pooled)).look(
+            &GOOD,
+            at_least(99.0),
+            |e| e.good,
+            |v| v,
+            |v| v.to_string(),
+            "good",
+        )
     };
+    let passes_with = |bad| trial_with(bad).verdict().passed;
+    let passes_strictly_with = |bad| trial_with(bad).without_tolerance().verdict().passed;
+    assert!(passes_strictly_with(89.0) && !passes_strictly_with(87.0));
     assert!(passes_with(77.0), "1.9% failed");
     assert!(!passes_with(75.0), "2.1% failed");
     assert!(!passes_with(0.0));

@@ -63,7 +63,16 @@ impl<A: 'static, M: Experiment> Scenario<A, M> {
         let answer: AnswerFactory<M> = Arc::new(move || select(answer()));
         let samples = Samples::collect(spec.clone(), &answer);
         let test = TestId::of(Location::caller());
-        Trial { test, misconceptions, settings, scenario: spec, answer, samples, requirements: Vec::new() }
+        Trial {
+            test,
+            misconceptions,
+            settings,
+            scenario: spec,
+            answer,
+            samples,
+            requirements: Vec::new(),
+            has_tolerance: true,
+        }
     }
 }
 
@@ -78,6 +87,7 @@ pub struct Trial<M: Experiment> {
     answer: AnswerFactory<M>,
     samples: Result<Samples<M>, Fault>,
     requirements: Vec<Arc<dyn Requirement<M>>>,
+    has_tolerance: bool,
 }
 
 impl<M: Experiment> Trial<M> {
@@ -93,6 +103,12 @@ impl<M: Experiment> Trial<M> {
     /// Adds a cost to the scorecard, with no limit. It changes no verdict, and lower is better.
     pub fn record_cost(self, metric: &'static Metric<M, f64>) -> Self {
         self.require(metric, Bound::AtMost(f64::INFINITY))
+    }
+
+    /// Fails a result that misses its limit, even by less than the noise. Otherwise, an answer that varies widely between
+    /// runs could satisfy two customers that conflict.
+    pub fn without_tolerance(self) -> Self {
+        Trial { has_tolerance: false, ..self }
     }
 
     /// Whether the initial runs satisfy a condition. False if the answer panicked or timed out.
@@ -188,9 +204,13 @@ impl<M: Experiment> Trial<M> {
     fn check(&self, samples: &Result<Samples<M>, Fault>) -> Assessment<M> {
         let pooled = samples.as_ref().map(Samples::pooled).map_err(Clone::clone);
         let assessment = Assessment::of(self.test.clone(), self.misconceptions, pooled);
-        self.requirements
-            .iter()
-            .fold(assessment, |assessment, requirement| requirement.check(assessment))
+        let requirements = self.requirements.iter();
+        let assessment = requirements.fold(assessment, |assessment, requirement| requirement.check(assessment));
+        if self.has_tolerance {
+            assessment
+        } else {
+            assessment.without_tolerance()
+        }
     }
 
     /// Whether the answer is a configuration that missed an objective.

@@ -121,6 +121,7 @@ impl<'a, M: Experiment> Search<'a, M> {
             samples: Samples::collect(original.scenario.clone(), &answer),
             answer,
             requirements: original.requirements.clone(),
+            has_tolerance: original.has_tolerance,
         };
         // An invalid configuration has no objectives.
         let screened = changed.check(&changed.samples).report().objectives;

@@ -40,6 +40,11 @@ macro_rules! define_trial {
                     Self(self.0.require(&$metric, bound))
                 }
             )*
+
+            /// Fails a result that misses its limit, even by less than the noise.
+            pub fn without_tolerance(self) -> Self {
+                Self(self.0.without_tolerance())
+            }
         }
 
         impl From<$crate::trial::Trial<$experiment>> for $name {
