@@ -28,6 +28,16 @@ test('a displaced answer becomes a version in the same book', () => {
   assert.equal(JSON.parse(extra[0][1]).text, 'early');
 });
 
+test('a displaced scratch copy becomes an earlier one, whichever side it was on', () => {
+  for (const isEdit of [false, true]) {
+    const { text, extra } = restore(`version.01.choose.${'0'.repeat(16)}`, { text: 'old' }, { text: 'new' }, isEdit);
+    const [[name, version]] = extra;
+    assert.match(name, /\/version\.01\.choose\.(?!0+$)[0-9a-f]{16}$/);
+    assert.deepEqual([text, version].map(each => JSON.parse(each).text).sort(), ['new', 'old']);
+    assert.equal(JSON.parse(version).reason, 'scratch');
+  }
+});
+
 test('lists of names and a review’s comments are combined', () => {
   assert.deepEqual(restore('solved', { steps: ['a'] }, { steps: ['b'] }), {
     text: json({ steps: ['a', 'b'] }),

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import * as Drafts from '../../theme/js/answers/drafts.js';
 import * as Records from '../../theme/js/answers/records.js';
 import * as Scratch from '../../theme/js/answers/scratch.js';
-import { ofStep } from '../../theme/js/answers/versions.js';
+import { ofScratchCopy, ofStep } from '../../theme/js/answers/versions.js';
 
 const PASSING = '// passing';
 const texts = () =>
@@ -44,6 +44,29 @@ test('edits overwrite one version, and a reset keeps them, but neither is export
   const exported = await exportedText(browser);
   assert.match(exported, /\/\/ passing/);
   assert.doesNotMatch(exported, /idea/);
+});
+
+test('undoing a reset changes only the scratch copy, and keeps the edits that it replaces', async () => {
+  const browser = await experimenter(copy => {
+    copy.save('// idea 1');
+    Scratch.reset(OPERATE, copy);
+    copy.save('// idea 2');
+    const listed = () => ofScratchCopy(OPERATE, copy).map(({ text }) => text);
+    assert.deepEqual(listed(), ['// idea 1']);
+    ofScratchCopy(OPERATE, copy)[0].restore();
+    assert.deepEqual([Drafts.answer(OPERATE), copy.text, listed()], [PASSING, '// idea 1', ['// idea 2']]);
+  });
+  assert.doesNotMatch(await exportedText(browser), /idea/);
+});
+
+test('a scratch copy that can’t be saved needs a download, because an export would leave it out', async () => {
+  // These tests have no localStorage, so every write is refused.
+  await new Browser().run(() => {
+    Scratch.open(OPERATE).save('// idea');
+    assert.match(Drafts.storageWarning(), /so download your scratch copy first\.$/);
+    code(PASSING);
+    assert.match(Drafts.storageWarning(), /so export it and download your scratch copy first\.$/);
+  });
 });
 
 test('an edit that overtakes another tab’s keeps both', async () => {

@@ -63,7 +63,7 @@ test('a pass gives its price, and a scratch copy then changes sides between the 
     'fails',
   );
   await expect(learner.output.getByRole('heading').first()).toContainText('The scratch copy fails');
-  await expect(panel).toContainText(`Trying for ${reminders}.`);
+  await expect(panel).toContainText(new RegExp(`Trying for ${reminders}\\. .* You started from \\d`));
   await learner.press('Skip to the question');
   await expect(question).toBeFocused();
 
@@ -116,7 +116,10 @@ test('a claim is rerun in a scratch copy, which reaches neither the record nor t
   expect(await learner.source()).toBe(CHOOSE.starter);
 });
 
-test('a second tab follows the scratch copy, and can restore it as the answer', async ({ learner, context }) => {
+test('a second tab follows the scratch copy, which becomes the answer only from the graded editor', async ({
+  learner,
+  context,
+}) => {
   await solveAndClaim(learner);
   const other = new Learner(await context.newPage());
   for (const tab of [learner, other]) {
@@ -127,7 +130,18 @@ test('a second tab follows the scratch copy, and can restore it as the answer', 
   }
   await learner.enter(MARKER);
   await expect.poll(() => other.source()).toBe(MARKER);
+  const before = await graded(learner);
+  await learner.press('Reset');
+  await expect.poll(() => other.source()).toBe(CHOOSE.solution);
   await other.press('Other versions (1)');
+  await other.press('Restore');
+  await expect.poll(() => learner.source()).toBe(MARKER);
+  await expect(other.badge).toHaveText('Scratch copy');
+  await expect(other.editor).toBeFocused();
+  expect(await graded(other)).toEqual(before);
+
+  await other.press('Back to your graded answer');
+  await other.press(/^Other versions/);
   await expect(other.page.getByRole('dialog')).toContainText('your scratch copy');
   await other.press('Restore');
   await expect(other.badge).toHaveText('No verdict yet (passed earlier)');

@@ -45,8 +45,10 @@ test('a pass downloads a file that another copy of the book imports', async ({ l
     expect(await learner.run()).toBe('passes');
     await learner.enter(`${CALCULATE.solution}// edited\n`);
     await page.goto(`${book}method.html`);
+    await withModules(page, ({ Records }) => Records.write(Records.scratchKeyOf('01/choose'), { text: '// idea' }));
     await downloadAfter(page, () => learner.press('Download your work'));
     expect(seen).toEqual({ downloads: 2, dialogs: 0 });
+    await expect(notice).toContainText('The file has no scratch copies');
   });
 
   await elsewhere.open(CALCULATE);

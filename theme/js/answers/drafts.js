@@ -8,11 +8,7 @@ import { date } from '../common/values.js';
 import * as Designs from './designs.js';
 import * as Records from './records.js';
 
-const { keyOf, parse, read, write, hash, notify } = Records;
-/** The reason of a version that is, or was, a scratch copy. See scratch.js. */
-export const SCRATCH = 'scratch';
-/** Ends the key of the scratch copy that is in use. */
-export const SCRATCH_HASH = '0'.repeat(16);
+const { SCRATCH, keyOf, parse, read, write, hash, notify } = Records;
 /** The drafts that are in an editor on this page. @type {Map<string, Draft>} */
 const opened = new Map();
 
@@ -142,8 +138,12 @@ export function deleteVersion(key) {
 export function storageWarning() {
   const keys = store.keys().filter(key => Records.stepOfKey(key) && store.isUnsaved(key));
   // A version's key is its own. Retrying any other key could overwrite what another tab has saved since.
-  const isOwn = (/** @type {string} */ key) => key.startsWith('dsr.version.') && !key.endsWith(SCRATCH_HASH);
+  const isOwn = (/** @type {string} */ key) => key.startsWith('dsr.version.') && !Records.isScratchKey(key);
   const unsaved = keys.filter(key => !isOwn(key) || store.set(key, store.get(key) ?? ''));
   if (!unsaved.length) return '';
-  return `${store.saveError()}. Your latest work will be lost when you leave this page, so export it first.`;
+  // An export leaves out the scratch copy.
+  const rescue = !unsaved.some(Records.isScratchKey)
+    ? 'export it'
+    : `${unsaved.every(Records.isScratchKey) ? '' : 'export it and '}download your scratch copy`;
+  return `${store.saveError()}. Your latest work will be lost when you leave this page, so ${rescue} first.`;
 }

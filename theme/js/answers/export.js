@@ -45,7 +45,7 @@ function designProgress(design) {
 function keptFiles(step) {
   const { passing } = Records.step(step.id);
   const others = new Set(
-    Drafts.versions(step.id).flatMap(({ text, reason }) => (reason === Drafts.SCRATCH ? [] : text)),
+    Drafts.versions(step.id).flatMap(({ text, reason }) => (reason === Records.SCRATCH ? [] : text)),
   );
   if (passing && step.kind !== 'predict') others.add(passing);
   const [stem, extension] = step.file.replace('src/', '').split('.');

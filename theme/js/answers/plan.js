@@ -63,7 +63,7 @@ class Planner {
     for (const key of this.texts.keys()) {
       const version = key.startsWith('dsr.version.') && Records.stepOfKey(key) === id && this.take(key);
       if (!version) continue;
-      if (key.endsWith(Drafts.SCRATCH_HASH)) this.merge.scratchCopy(id, validVersion(version));
+      if (Records.isScratchKey(key)) this.merge.scratchCopy(id, validVersion(version));
       else this.merge.version(id, validVersion(version), stepName(step), () => version.text === Status.answerOf(step));
     }
   }

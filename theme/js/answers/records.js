@@ -16,6 +16,14 @@ const ANSWER_KEY = /^dsr\.(?:draft|step|version)\.(\d\d|drills)\.([a-z]+|\d\d)(?
 /** The step that a storage key belongs to, if any. @param {string} key */
 export const stepOfKey = key => ANSWER_KEY.exec(key)?.slice(1).join('/');
 
+/** The reason of a version that is, or was, a scratch copy. See scratch.js. */
+export const SCRATCH = 'scratch';
+const SCRATCH_SUFFIX = '.0000000000000000';
+/** The key of the scratch copy that a step is using. @param {string} id */
+export const scratchKeyOf = id => keyOf('version', id) + SCRATCH_SUFFIX;
+/** @param {string} key */
+export const isScratchKey = key => key.endsWith(SCRATCH_SUFFIX);
+
 /** A time as the terminal writes it. @param {string | number} [time] */
 export const timestamp = (time = Date.now()) => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
 

@@ -7,10 +7,7 @@ import { store } from '../common/store.js';
 import * as Drafts from './drafts.js';
 import * as Records from './records.js';
 
-const { SCRATCH } = Drafts;
-
-/** @param {string} id */
-const keyOf = id => `${Records.keyOf('version', id)}.${Drafts.SCRATCH_HASH}`;
+const { SCRATCH, scratchKeyOf: keyOf } = Records;
 
 /** Undefined until the reader edits the copy. @param {string} id */
 export const storedText = id => Records.read(keyOf(id))?.text;
@@ -29,9 +26,13 @@ export function adopt(id, { text, saved = new Date().toISOString() }) {
   return true;
 }
 
+/** Keeps any edits as an earlier copy. Returns false if there is no space. @param {ExerciseStep} step @param {Draft} copy */
+export const keepEdits = (step, copy) =>
+  !isEdited(step, copy) || Drafts.keepBeforeReplacing(step.id, copy.text, SCRATCH);
+
 /** Starts again from the passing answer. Returns false if there is no space to keep the edits. @param {ExerciseStep} step @param {Draft} copy */
 export function reset(step, copy) {
-  if (isEdited(step, copy) && !Drafts.keepBeforeReplacing(step.id, copy.text, SCRATCH)) return false;
+  if (!keepEdits(step, copy)) return false;
   store.remove(keyOf(step.id));
   reload(step, copy);
   return true;
@@ -58,5 +59,7 @@ export function open(step) {
   });
   // An import or a deletion on this page goes straight to storage.
   store.onWrite(write => write.key === key && reload(step, copy));
+  // Another tab's reset removes the key, which a draft would ignore.
+  addEventListener('storage', event => event.key === key && event.newValue === null && reload(step, copy));
   return copy;
 }

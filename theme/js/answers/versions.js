@@ -7,6 +7,7 @@ import * as Drafts from './drafts.js';
 import { exercisesOf, isCurrent, versionIn } from './kinds.js';
 import { stepName } from './merge.js';
 import * as Records from './records.js';
+import * as Scratch from './scratch.js';
 import * as Status from './status.js';
 
 /**
@@ -14,10 +15,11 @@ import * as Status from './status.js';
  * @typedef {SavedVersion & {name: string, restore: () => void}} OtherVersion
  */
 
+const TOO_FULL = 'this browser’s storage is too full to keep both. Delete another version first';
+
 /** @param {string} id @param {string} [current] */
 function keepCurrent(id, current) {
-  if (current !== undefined && !Drafts.keepBeforeReplacing(id, current))
-    throw new Error('this browser’s storage is too full to keep both. Delete another version first');
+  if (current !== undefined && !Drafts.keepBeforeReplacing(id, current)) throw new Error(TOO_FULL);
 }
 
 /** A worksheet comes back whole, with its own first commits. @param {ExerciseStep} step @param {string} text */
@@ -41,6 +43,18 @@ export function ofStep(step) {
     .filter(({ text }) => text !== current)
     .reverse()
     .map(version => ({ ...version, name, restore: () => restoreStep(step, version.text) }));
+}
+
+/** A step's versions, to restore into its scratch copy and not its answer. @param {ExerciseStep} step @param {Draft} copy @returns {OtherVersion[]} */
+export function ofScratchCopy(step, copy) {
+  /** @param {string} text */
+  function restore(text) {
+    if (!Scratch.keepEdits(step, copy)) throw new Error(TOO_FULL);
+    copy.save(text);
+  }
+  return ofStep(step)
+    .filter(({ text }) => text !== copy.text)
+    .map(version => ({ ...version, restore: () => restore(version.text) }));
 }
 
 /** Those of claims, votes, lab goals, reality checks, races and reviews. @returns {OtherVersion[]} */

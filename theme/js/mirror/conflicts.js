@@ -30,22 +30,25 @@ function fill(preferred, other, onLoss, field = '') {
   return preferred;
 }
 
-/** An answer replaces a starter, and a displaced answer becomes a version. @param {string} name @param {string[]} texts */
+/** An answer replaces a starter, and a displaced answer or scratch copy becomes a version. @param {string} name @param {string[]} texts */
 function combineDrafts(name, texts) {
   const [preferred, other] = texts.map(Records.parse);
   if (other?.text === undefined || other.isStarter || other.text === preferred?.text) return { [name]: texts[0] };
   if (preferred?.text === undefined || preferred.isStarter) return { [name]: texts[1] };
   const hash = Records.hash(other.text);
   if (preferred.parent === hash) return { [name]: texts[0] };
-  const version = { schema: 1, text: other.text, saved: new Date().toISOString(), reason: 'conflict' };
-  return { [name]: texts[0], [`${name.replace(/draft(?=[^/]*$)/, 'version')}.${hash}`]: JSON.stringify(version) };
+  const [stem, reason] = Records.isScratchKey(name)
+    ? [name.replace(/\.0+$/, ''), Records.SCRATCH]
+    : [name.replace(/draft(?=[^/]*$)/, 'version'), 'conflict'];
+  const version = { schema: 1, text: other.text, saved: new Date().toISOString(), reason };
+  return { [name]: texts[0], [`${stem}.${hash}`]: JSON.stringify(version) };
 }
 
 /** @param {string} name @param {string} mirrored @param {string} local @param {boolean} isEdit @returns {Entries} */
 function combine(name, mirrored, local, isEdit) {
   const { key } = locate(name);
   const texts = isEdit ? [local, mirrored] : [mirrored, local];
-  if (key.startsWith('dsr.draft.')) return combineDrafts(name, texts);
+  if (key.startsWith('dsr.draft.') || Records.isScratchKey(key)) return combineDrafts(name, texts);
   const [preferred, other] = texts.map(text => parseStored(text, record => record));
   let isLossy = !preferred || !other;
   const combined = isLossy ? texts[0] : JSON.stringify(fill(preferred, other, () => (isLossy = true)));

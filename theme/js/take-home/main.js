@@ -16,7 +16,11 @@ const REMINDER =
   'This copy of the book closes with the class, so your work is downloaded after each pass, commit, vote or win.';
 const savedMessage = () =>
   `Your work up to ${new Date().toLocaleTimeString('en-GB', { timeStyle: 'short' })} is in the newest “my-answers” file ` +
-  'in your downloads. To continue after class, open any Exercise page of the book and press “Import a file”. No file?';
+  'in your downloads. To continue after class, open any Exercise page of the book and press “Import a file”. ' +
+  (store.keys().some(Records.isScratchKey)
+    ? 'The file has no scratch copies: to keep one, press “Download” above its editor. '
+    : '') +
+  'No file?';
 
 function setUp() {
   const { page = '' } = document.documentElement.dataset;

@@ -2,7 +2,7 @@
 import * as Records from '../answers/records.js';
 import { make } from '../common/make.js';
 import * as Dom from './dom.js';
-import { LaterResult } from './later-result.js';
+import { LaterResult, redraw } from './later-result.js';
 import * as Runner from './runner.js';
 /** @import { Experiment } from './experiment.js' */
 
@@ -10,7 +10,7 @@ import * as Runner from './runner.js';
 const entry = (label, value) => make('div', {}, make('dt', {}, label), make('dd', {}, value));
 
 export class ClaimRerun {
-  element = make('div', { className: 'claim-rerun' });
+  element = make('div', { className: 'claim-rerun', tabIndex: -1 });
   /** @type {LaterResult<TestOutcome>} */
   #outcome;
 
@@ -44,7 +44,8 @@ export class ClaimRerun {
     const [claim, verdict] = [this.#claim, this.#outcome.value?.verdict];
     if (!claim) return this.element.replaceChildren();
     const stopped = verdict && !verdict.measurement ? `The scratch copy did not finish: ${verdict.observed}` : '';
-    this.element.replaceChildren(
+    redraw(
+      this.element,
       make('h4', {}, 'In the claim’s scenario'),
       make('dl', {}, entry('When you committed', claim.text), entry('Scratch copy', verdict?.measurement?.text ?? '–')),
       verdict ? stopped && make('p', {}, ...Dom.withCode(stopped)) : this.#outcome.placeholder('the claim’s scenario'),

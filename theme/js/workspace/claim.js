@@ -120,7 +120,7 @@ function claimForm(step, draft, experiment) {
     await Simulator.load({ onProgress: progress.downloading });
     const { interval, problem } = await Simulator.send('interval', request);
     if (problem) throw new Error(problem);
-    const answer = experiment.goal ? 'your graded answer, not the scratch copy' : 'the answer in the editor';
+    const answer = `your graded answer${experiment.goal ? ', not the scratch copy' : ''}`;
     show(
       `Commit ${typed.interval(interval, unit)} for ${answer}? You can’t change it afterwards.`,
       button('Commit', () => commit(interval).catch(showError), 'btn'),

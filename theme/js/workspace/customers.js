@@ -1,7 +1,7 @@
 // The two customers who follow a pass: how the answer serves each, whom to try for, and the closing question.
 import { button, make } from '../common/make.js';
 import * as Dom from './dom.js';
-import { LaterResult } from './later-result.js';
+import { LaterResult, redraw } from './later-result.js';
 import * as Runner from './runner.js';
 /** @import { Experiment } from './experiment.js' */
 
@@ -47,7 +47,7 @@ export class Customers {
     );
   }
 
-  /** How the graded answer serves them, while the learner is trying for one. */
+  /** How the graded answer served them when the learner began trying for one. It may have changed since. */
   get #graded() {
     const { goal } = this.experiment;
     return goal?.kind === 'customers' ? goal.graded : undefined;
@@ -61,11 +61,9 @@ export class Customers {
   }
 
   #draw() {
-    const hadFocus = this.element.contains(document.activeElement);
     const summary = this.#summary.value;
     if (summary && !summary.asked) this.question.hidden = false;
-    this.element.replaceChildren(...this.#parts(summary));
-    if (hadFocus) this.element.focus({ preventScroll: true });
+    redraw(this.element, ...this.#parts(summary));
   }
 
   /** @param {CustomerSummary | null} [summary] */
@@ -83,7 +81,7 @@ export class Customers {
   /** @param {CustomerSummary} graded */
   #goal({ rows, asked }) {
     const { wants, gets } = rows.find(({ name }) => name === asked) ?? rows[0];
-    const text = ` ${wants} Your graded answer: ${gets}. The scratch copy must still pass the step.`;
+    const text = ` ${wants} You started from ${gets}. The scratch copy must still pass the step.`;
     return make('p', {}, make('b', {}, `Trying for ${asked}.`), ...withCode(text));
   }
 

@@ -3,6 +3,14 @@ import { PageError } from '../answers/downloads.js';
 import { button, make } from '../common/make.js';
 import * as Dom from './dom.js';
 
+/** Keeps the focus where it was or, if that control has gone, on the panel. @param {HTMLElement} panel @param {...(Node | string)} parts */
+export function redraw(panel, ...parts) {
+  const focused = /** @type {HTMLElement} */ (document.activeElement);
+  const hadFocus = panel.contains(focused);
+  panel.replaceChildren(...parts);
+  if (hadFocus) (focused.isConnected ? focused : panel).focus({ preventScroll: true });
+}
+
 /** @template T */
 export class LaterResult {
   /** Finished measurements, so that returning to the graded answer needs no run. @type {WeakMap<StepRun, T>} */

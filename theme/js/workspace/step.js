@@ -95,7 +95,8 @@ export class CodingStep {
       make(
         'span',
         { className: 'workspace-file-actions' },
-        Versions.opener(step, () => this.#isScratch && experiment.switchTo(null)),
+        // Restoring the only version hides this button, so the focus can't return to it.
+        Versions.opener(step, experiment, () => this.#isScratch && this.editor.goToCode()),
         make('a', { href: '../../rust-you-need.html#rust-in-the-browser' }, 'Runs a subset of Rust'),
         button('Reset', () => this.#say(this.#file.reset()), 'link'),
         button('Download', () => this.#say(this.#file.download()), 'link'),
@@ -165,6 +166,8 @@ export class CodingStep {
   /** Swaps the graded answer and the scratch copy, or changes what the copy is for. */
   #switchEditor() {
     const { results, followUp } = this;
+    // This comes first, because a refresh would otherwise put one text in the other's editor, which would save it.
+    const editor = (this.editor = this.editors.show(this.draft, this.#isScratch));
     this.#controller?.abort();
     this.#controller = undefined;
     // Showing the graded answer's run first makes it the one that the copy's next run is compared with.
@@ -174,14 +177,15 @@ export class CodingStep {
     followUp.show();
     followUp.show(results.run);
     followUp.setClaimOpen(false);
-    const editor = (this.editor = this.editors.show(this.draft, this.#isScratch));
     this.#setState(results.run?.state ?? 'ready');
+    // The list of other versions and the comparison with our solution depend on the editor's text.
+    Records.notify();
     results.tabs.select('Result', !this.#isScratch);
     editor.showCode();
     if (!this.#isScratch) return this.#say('The editor has your graded answer again.');
     editor.goToCode();
     if (Scratch.isEdited(this.step, this.draft))
-      this.#say('This copy has your earlier edits. “Reset” starts it again.');
+      this.#say('This is the copy as you left it. “Reset” starts again from your passing answer.');
   }
 
   #refresh() {

@@ -2,17 +2,26 @@
 import * as Drafts from '../answers/drafts.js';
 import * as Status from '../answers/status.js';
 import { browse } from '../answers/versions-dialog.js';
-import { ofStep } from '../answers/versions.js';
+import { ofScratchCopy, ofStep } from '../answers/versions.js';
 import { lossWarning } from '../common/loss-warning.js';
 import { button, make } from '../common/make.js';
 import { setText } from '../common/set-text.js';
 import * as Dom from './dom.js';
+/** @import { Experiment } from './experiment.js' */
 
-/** @param {ExerciseStep} step @param {() => void} [onRestore] */
-export function opener(step, onRestore) {
-  const element = button('', async () => (await browse(ofStep(step))) && onRestore?.(), 'link');
+/**
+ * A version is restored into whichever text the editor holds.
+ * @param {ExerciseStep} step @param {Experiment} [experiment] @param {() => void} [onRestore]
+ */
+export function opener(step, experiment, onRestore) {
+  const versions = () => (experiment?.goal ? ofScratchCopy(step, experiment.copy) : ofStep(step));
+  const element = button(
+    '',
+    async () => (await browse(versions(), Boolean(experiment?.goal))) && onRestore?.(),
+    'link',
+  );
   Dom.live(() => {
-    const { length } = ofStep(step);
+    const { length } = versions();
     element.hidden = !length;
     element.textContent = `Other versions (${length})`;
   });
