@@ -1,9 +1,9 @@
 //! Says what a passing answer pays, beside the figures of a passing answer that pays differently.
 
 use crate::after_pass::{ObjectiveId, Price};
-use crate::report::Report;
+use crate::report::{Direction, Report};
 use crate::score::{Score, Standing};
-use crate::text;
+use crate::{stats, text};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, ErrorKind};
@@ -95,7 +95,9 @@ fn fill(sentence: &str, scores: &[Score], reports: &[Report]) -> Option<String> 
 }
 
 /// A smaller gain at no cost is less worth showing than a real choice.
-const CLEAR_GAIN: f64 = 0.1;
+const CLEAR_GAIN: f64 = 0.3;
+/// A gain that is this share of the largest counts as equal to it.
+const NEARLY: f64 = 0.9;
 
 /// The alternative to show beside `own`.
 ///
@@ -109,7 +111,7 @@ fn most_different<'a>(own: &[Score], alternatives: &'a [Alternative]) -> Option<
         eligible.max_by(|a, b| measure(a).total_cmp(&measure(b)))
     };
     let largest_gain = alternatives.iter().map(gain).fold(0.0, f64::max);
-    let gains_about_most = |other: &Alternative| gain(other) > largest_gain * (1.0 - CLEAR_GAIN);
+    let gains_about_most = |other: &Alternative| gain(other) > largest_gain * NEARLY;
     most(&gain, &|other| loss(other) == 0.0 && gain(other) >= CLEAR_GAIN)
         .or_else(|| most(&|other| gain(other) - loss(other), &gains_about_most))
         .or_else(|| most(&loss, &|other| loss(other) > 0.0))
@@ -120,8 +122,14 @@ fn gap(own: &[Score], other: &Alternative, standing: Standing) -> f64 {
     let gap = |score: &Score| {
         let own = own.iter().find(|own| own.has_same_objective(score))?;
         // `min` also turns the NaN of an infinite value into the largest gap.
-        let gap = ((score.value - own.value).abs() / score.value.abs().max(own.value.abs())).min(1.0);
+        let gap = ((score.value - own.value).abs() / size(score).max(size(own))).min(1.0);
         (score.standing(own) == standing).then_some(gap)
     };
     other.scores.iter().filter_map(gap).sum()
+}
+
+/// A success rate is sized by its failures, or the step from 87% to 99% would look smaller than one from 10 s to 8 s.
+fn size(score: &Score) -> f64 {
+    let is_success_rate = score.direction == Direction::AtLeast && score.text.ends_with('%');
+    stats::margin_scale(score.value, is_success_rate).abs()
 }

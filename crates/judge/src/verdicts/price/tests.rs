@@ -41,6 +41,7 @@ fn the_other_answer_is_the_one_that_shows_most() {
     for (own, others, expected) in [
         // A small gain at no cost would hide the real choice.
         ((94.0, 440.0), &[(94.0, 420.0), (86.0, 1.0)][..], "86% after 1 s"),
+        ((86.0, 10.0), &[(86.0, 8.0), (94.0, 430.0)], "94% after 430 s"),
         // The wait can be avoided without losing anything.
         ((94.0, 440.0), &[(80.0, 1.0), (94.0, 1.0), (86.0, 1.0)], "94% after 1 s"),
         // Even if an answer that loses something avoids more of it.
@@ -51,7 +52,7 @@ fn the_other_answer_is_the_one_that_shows_most() {
         ((94.0, 1.0), &[(90.0, 1.0), (94.0, 430.0)], "94% after 430 s"),
         (
             (94.0, f64::INFINITY),
-            &[(99.0, f64::INFINITY), (86.0, 1.0)],
+            &[(95.0, f64::INFINITY), (86.0, 1.0)],
             "86% after 1 s",
         ),
     ] {
