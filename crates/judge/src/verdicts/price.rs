@@ -96,12 +96,12 @@ fn fill(sentence: &str, scores: &[Score], reports: &[Report]) -> Option<String> 
 
 /// A smaller gain at no cost is less worth showing than a real choice.
 const CLEAR_GAIN: f64 = 0.3;
-/// A gain that is this share of the largest counts as equal to it.
+/// A gain that is this share of another counts as equal to it.
 const NEARLY: f64 = 0.9;
 
 /// The alternative to show beside `own`.
 ///
-/// One that is clearly better at no cost comes first, or the price would look unavoidable when it isn't. Next is the
+/// One that is clearly better at little or no cost comes first, or the price would look unavoidable when it isn't. Next is the
 /// one that gains most, with the smallest loss for that gain. Failing those, it is the one that pays most.
 fn most_different<'a>(own: &[Score], alternatives: &'a [Alternative]) -> Option<&'a Alternative> {
     let gain = |other: &Alternative| gap(own, other, Standing::Better);
@@ -112,9 +112,11 @@ fn most_different<'a>(own: &[Score], alternatives: &'a [Alternative]) -> Option<
     };
     let largest_gain = alternatives.iter().map(gain).fold(0.0, f64::max);
     let gains_about_most = |other: &Alternative| gain(other) > largest_gain * NEARLY;
-    most(&gain, &|other| loss(other) == 0.0 && gain(other) >= CLEAR_GAIN)
-        .or_else(|| most(&|other| gain(other) - loss(other), &gains_about_most))
-        .or_else(|| most(&loss, &|other| loss(other) > 0.0))
+    most(&gain, &|other| {
+        loss(other) <= gain(other) * (1.0 - NEARLY) && gain(other) >= CLEAR_GAIN
+    })
+    .or_else(|| most(&|other| gain(other) - loss(other), &gains_about_most))
+    .or_else(|| most(&loss, &|other| loss(other) > 0.0))
 }
 
 /// How much better, or worse, `other` is: the sum of those differences, each as a share of the larger value.

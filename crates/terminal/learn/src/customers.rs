@@ -104,8 +104,19 @@ pub(crate) fn measure(
     let has_first = |score: &Score| first.iter().any(|earlier| earlier.has_same_objective(score));
     if !scores.iter().all(has_first) {
         passing::set_first_scores(session, at, scores);
+        return Ok(Some(summary));
     }
-    Ok(Some(summary))
+    if summary.asked.is_none() {
+        passing::set_winning_scores(session, at, scores);
+        return Ok(Some(summary));
+    }
+    // Someone who has won one customer, and now serves the other, must not be asked for the first again.
+    let since_win = summarise(&suite.customers, &reports, &passing::winning_scores(session, at));
+    Ok(Some(
+        since_win
+            .filter(|since_win| since_win.asked.is_none())
+            .unwrap_or(summary),
+    ))
 }
 
 /// The two customers, and what to do about them. `view_key` shows our view; without one, a command is given.

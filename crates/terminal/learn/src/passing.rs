@@ -30,6 +30,8 @@ struct Record {
     text: Option<String>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     first: Vec<Score>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    won: Vec<Score>,
 }
 
 /// The text of a Rust step's answer as it is now.
@@ -53,7 +55,16 @@ pub(crate) fn first_scores(session: &Session, at: StepId) -> Vec<Score> {
 }
 
 pub(crate) fn set_first_scores(session: &Session, at: StepId, scores: Vec<Score>) {
-    update(session, at, |record| record.first = scores);
+    update(session, at, |record| (record.first, record.won) = (scores, Vec::new()));
+}
+
+/// How the latest answer that satisfied the requested customer served both. Empty until there is one.
+pub(crate) fn winning_scores(session: &Session, at: StepId) -> Vec<Score> {
+    read(session, at).unwrap_or_default().won
+}
+
+pub(crate) fn set_winning_scores(session: &Session, at: StepId, scores: Vec<Score>) {
+    update(session, at, |record| record.won = scores);
 }
 
 /// Whether the answer differs from the latest one that passed, or `None` if that isn't kept.

@@ -47,6 +47,8 @@ fn the_other_answer_is_the_one_that_shows_most() {
         // Even if an answer that loses something avoids more of it.
         ((94.0, 440.0), &[(80.0, 1.0), (94.0, 200.0)], "94% after 200 s"),
         ((94.0, 440.0), &[(70.0, 1.0), (86.0, 2.0)], "86% after 2 s"),
+        // A slight loss doesn't disqualify it.
+        ((50.0, 440.0), &[(20.0, 1.0), (49.0, 200.0)], "49% after 200 s"),
         // Any improvement comes before a larger loss.
         ((86.0, 1.0), &[(70.0, 500.0), (94.0, 430.0)], "94% after 430 s"),
         ((94.0, 1.0), &[(90.0, 1.0), (94.0, 430.0)], "94% after 430 s"),

@@ -87,6 +87,13 @@ fn a_pass_asks_for_the_missed_customer_and_a_win_shows_what_the_other_lost() {
         }
         assert!(!out.contains("Try for") && !out.contains(VIEW), "{out}");
     }
+    serve(&fixture, 4.0, 10.0);
+    let out = shown(&fixture, &["customers"]);
+    assert!(
+        out.contains("You now satisfy Search: delay went from 20 to 4."),
+        "{out}"
+    );
+    serve(&fixture, 20.0, 2.0);
     assert_eq!(shown(&fixture, &["report"]), points);
 
     fixture.learn(&["reset", "02/operate"]);
