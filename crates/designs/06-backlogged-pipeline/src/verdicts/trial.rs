@@ -205,7 +205,7 @@ static SLOW_NOTIFICATIONS: Metric<Measured, f64> = Metric {
     objective: Objective {
         key: "slow_notifications",
         axis: Axis::Performance,
-        name: "notifications not sent within 5 s",
+        name: "slow notifications (over 5 s, or lost)",
         success_share: false,
         ask: "when a new notification joins a long queue, how many messages does your policy send before it?",
     },
