@@ -131,8 +131,8 @@ fn handles_unlucky_timing() {
     operate::unlucky_timings().run(answer).assert_passes();
 }
 
-/// Checkout: it shows shoppers a maintenance page from the first block or DNS change until every
-/// server has moved.
+/// Checkout: it shows a maintenance page from the first block or DNS change until every server has
+/// moved, even between pauses.
 #[test]
 #[ignore = "optional, and conflicts with the other customer; run both with `-- --ignored customer_`"]
 fn customer_checkout() {

@@ -64,7 +64,7 @@ test('a pass gives its price, and a scratch copy then changes sides between the 
   );
   await expect(learner.output.getByRole('heading').first()).toContainText('The scratch copy fails');
   await expect(panel).toContainText(new RegExp(`Trying for ${reminders}\\. .* You started from \\d`));
-  await learner.press('Skip to the question');
+  await learner.press('Skip to our view');
   await expect(question).toBeFocused();
 
   // The comparison with the graded answer has to survive this.

@@ -22,7 +22,7 @@ function headline(committed) {
 function resultOf({ claim, rivals }, { interval, value, text, unit }, experiment) {
   const { side, detail } = claimOutcome(Number(value), text, interval);
   const result = detail === null ? text : `${text} (${typed.withUnit(typed.forDisplay(detail), unit)})`;
-  const outcome = `Your answer gets ${result}, which is ${side} your interval of ${typed.interval(interval, unit)}.`;
+  const outcome = `Your claim measured ${result}, which is ${side} your interval of ${typed.interval(interval, unit)}.`;
   const results = rivals.flatMap(rival => [make('dt', {}, rival.name), make('dd', {}, rival.claim.text)]);
   return make(
     'div',

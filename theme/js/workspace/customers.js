@@ -112,7 +112,7 @@ export class Customers {
       this.#draw();
       this.question.querySelector('p')?.focus();
     };
-    if (this.question.hidden) buttons.push(button('Skip to the question', skip, 'link'));
+    if (this.question.hidden) buttons.push(button('Skip to our view', skip, 'link'));
     return buttons.length ? make('p', { className: 'workspace-suggestions' }, ...buttons) : '';
   }
 }

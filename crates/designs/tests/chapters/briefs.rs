@@ -64,7 +64,10 @@ fn worksheet_setting(design: &Design, name: &str) -> f64 {
 }
 
 /// The limit on an objective in the source of an exercise's tests. `bound` is the code that precedes the number.
+///
+/// The customers' tests come last. They are left out, because their limits are not the brief's.
 fn limit(tests: &str, objective: &str, bound: &str) -> f64 {
+    let tests = tests.split_once("fn customer_").map_or(tests, |(required, _)| required);
     let call = format!(".{objective}(");
     let numbers = tests.split(call.as_str()).skip(1).map(|rest| {
         let number = rest.strip_prefix(bound).and_then(|rest| rest.split(')').next());
