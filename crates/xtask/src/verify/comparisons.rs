@@ -187,18 +187,23 @@ pub(super) fn round(value: f64, digits: usize) -> f64 {
 }
 
 /// Writes one score per line, which is shorter and easier to diff than nested tables.
+pub(super) fn scores_to_toml(scores: &[Score]) -> Result<String> {
+    let mut text = String::from("scores = [\n");
+    for score in scores {
+        text += &format!("  {},\n", toml::Value::try_from(score)?);
+    }
+    Ok(text + "]\n")
+}
+
 fn to_toml(step: &str, compared: &Compared) -> Result<String> {
     use toml::Value;
     let mut text = format!(
-        "\n[[{step}]]\nname = {}\nrole = {}\nclaim = {}\nscores = [\n",
+        "\n[[{step}]]\nname = {}\nrole = {}\nclaim = {}\n",
         Value::try_from(&compared.name)?,
         Value::try_from(compared.role)?,
         Value::try_from(&compared.claim)?
     );
-    for score in &compared.scores {
-        text += &format!("  {},\n", Value::try_from(score)?);
-    }
-    text += "]\n";
+    text += &scores_to_toml(&compared.scores)?;
     for (test, limits) in &compared.limits {
         text += &format!("limits.{test} = {}\n", Value::try_from(limits)?);
     }

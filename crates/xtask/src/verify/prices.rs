@@ -1,7 +1,7 @@
 //! Maintains `prices.toml`: what each stored passing answer pays, for the sentence that follows a learner's own price.
 
 use super::CheckResult;
-use super::comparisons::{keep_up_to_date, rounded};
+use super::comparisons::{keep_up_to_date, rounded, scores_to_toml};
 use crate::steps::Entry;
 use crate::workspace::Workspace;
 use anyhow::Result;
@@ -51,11 +51,8 @@ pub(super) fn check(
             sentences += &format!("      {test}/{name}: {text}\n");
         }
         for Alternative { answer, scores } in alternatives.iter().filter(|_| !price.other.is_empty()) {
-            tables += &format!("\n[[{kind}]]\nanswer = {}\nscores = [\n", Value::from(answer.as_str()));
-            for score in scores {
-                tables += &format!("  {},\n", Value::try_from(score)?);
-            }
-            tables += "]\n";
+            tables += &format!("\n[[{kind}]]\nanswer = {}\n", Value::from(answer.as_str()));
+            tables += &scores_to_toml(scores)?;
         }
     }
     // A design whose prices mention no other answer needs no file.
