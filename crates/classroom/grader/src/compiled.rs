@@ -76,7 +76,7 @@ impl Compiler {
             return Ok(StepResult::new(State::DoesNotCompile, errors));
         }
         let program = folder.join(&test).with_extension(env::consts::EXE_EXTENSION);
-        let ran = runner::run_without_diagnosis(&program, folder, &|| deadline.has_passed())?;
+        let ran = runner::run_without_diagnosis(&program, folder, &[], &|| deadline.has_passed())?;
         ensure!(!ran.stopped, OutOfTime);
         Ok(match verdict::find(&ran, &entry.folder, &test, &tests) {
             Finding::Passes { .. } => StepResult::of_pass(&ran.verdicts),

@@ -56,9 +56,21 @@ pub fn cargo() -> OsString {
         .unwrap_or_else(|| "cargo".into())
 }
 
-/// Runs all of a step's tests, only as far as pass or fail. [`crate::verdict::diagnose`] completes a failure.
-pub fn run_without_diagnosis(program: &Path, folder: &Path, stop: &dyn Fn() -> bool) -> Result<Ran> {
-    run(program, folder, &[], &[(SKIP_DIAGNOSIS, "1".into())], TIMEOUT, stop)
+/// Runs the tests that `arguments` select, only as far as pass or fail. [`crate::verdict::diagnose`] completes a failure.
+pub fn run_without_diagnosis(
+    program: &Path,
+    folder: &Path,
+    arguments: &[&str],
+    stop: &dyn Fn() -> bool,
+) -> Result<Ran> {
+    run(
+        program,
+        folder,
+        arguments,
+        &[(SKIP_DIAGNOSIS, "1".into())],
+        TIMEOUT,
+        stop,
+    )
 }
 
 /// Runs a test executable with `settings` added to its environment. Time spent waiting for a CPU extends `timeout`.

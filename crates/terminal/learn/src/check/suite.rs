@@ -4,7 +4,6 @@ use super::Session;
 use anyhow::Result;
 use judge::Report;
 use judge::customers::{self, Customer};
-use judge::report::SKIP_DIAGNOSIS;
 use std::path::{Path, PathBuf};
 use workbook::runner::{self, Ran};
 use workbook::steps::StepId;
@@ -36,7 +35,7 @@ impl Suite {
 
     /// Runs the step's own tests, only as far as pass or fail. [`verdict::diagnose`] completes a failure.
     pub(crate) fn run(&self, program: &Path, stop: &dyn Fn() -> bool) -> Result<Ran> {
-        self.run_without_diagnosis(program, &self.skip_arguments(), stop)
+        runner::run_without_diagnosis(program, &self.folder, &self.skip_arguments(), stop)
     }
 
     /// Runs the step's own tests, and lets each failure search for its cause.
@@ -49,7 +48,7 @@ impl Suite {
     pub(crate) fn run_customers(&self, program: &Path, stop: &dyn Fn() -> bool) -> Result<Ran> {
         let mut arguments = vec!["--exact", "--include-ignored"];
         arguments.extend(self.customers.iter().map(|customer| customer.test.as_str()));
-        self.run_without_diagnosis(program, &arguments, stop)
+        runner::run_without_diagnosis(program, &self.folder, &arguments, stop)
     }
 
     /// The result to report for a run of the step's own tests.
@@ -67,10 +66,5 @@ impl Suite {
     fn skip_arguments(&self) -> Vec<&str> {
         let skips = self.customers.iter().flat_map(|customer| ["--skip", &customer.test]);
         skips.chain(self.customers.first().map(|_| "--exact")).collect()
-    }
-
-    fn run_without_diagnosis(&self, program: &Path, arguments: &[&str], stop: &dyn Fn() -> bool) -> Result<Ran> {
-        let settings = [(SKIP_DIAGNOSIS, "1".into())];
-        runner::run(program, &self.folder, arguments, &settings, runner::TIMEOUT, stop)
     }
 }
