@@ -6,7 +6,8 @@ import { store } from './common/store.js';
 import { parseStored } from './common/values.js';
 import { isPlayOnly, isProjected } from './essay/play-only.js';
 import { openedDesign } from './essay/tab-flag.js';
-import { hasPassedGate, isCommitted } from './worksheets/gates.js';
+import { shortView } from './short-version/view.js';
+import { hasPassedGate, hasShortPrediction, isCommitted } from './worksheets/gates.js';
 
 const SCHEMA = 1;
 const { page, root, first } = document.documentElement.dataset;
@@ -53,6 +54,9 @@ const listed = key => new Set(load(key)[LISTS[key]]);
 
 const hasDebated = number => Boolean(parseStored(store.get(`dsr.debate.${number}`), ({ first, second }) => first ?? second));
 
+const hasFinishedShort = number =>
+  hasShortPrediction(number) && [...listed('dsr.read')].some(address => address.startsWith(`designs/${number}-`) && address.endsWith('/debrief.html'));
+
 // What is done of a design.
 function standing(number) {
   const [read, solved] = [listed('dsr.read'), listed('dsr.solved')];
@@ -61,6 +65,7 @@ function standing(number) {
     read: own.filter(address => read.has(address)).length,
     pages: own.length,
     committed: isCommitted(number),
+    short: hasFinishedShort(number),
     goal: store.get(`dsr.goal.${number}`) !== null,
     solved: [...solved].filter(step => step.startsWith(number + '/')).length,
   };
@@ -89,7 +94,8 @@ function showContents() {
       if (at.goal && address.endsWith('/evaluate.html')) mark(address, 'solved', 'goal reached');
       if (solved && address.endsWith('/exercise.html')) mark(address, 'solved', solved);
     }
-    if (solved) mark(index, 'solved', solved);
+    if (at.short && !at.committed) mark(index, 'solved', 'short version');
+    else if (solved) mark(index, 'solved', solved);
     else if (at.goal) mark(index, 'solved', 'goal reached');
     else if (at.committed) mark(index, 'committed', 'committed');
     else if (at.read) mark(index, 'part', `${at.read} of ${at.pages} pages`, at.read / at.pages);
@@ -102,7 +108,7 @@ function showMap() {
   const rows = [...main.querySelectorAll('[data-design][data-steps]')].map(row => {
     const at = standing(row.dataset.design);
     const steps = row.dataset.steps.split(' ').length;
-    const words = [at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', at.goal && 'goal reached', hasDebated(row.dataset.design) && 'debated', at.solved && `${at.solved} of ${steps} steps solved`];
+    const words = [at.short ? '✓ Short version finished' : at.read && `${at.read} of ${at.pages} pages read`, at.committed && 'worksheet committed', at.goal && 'goal reached', hasDebated(row.dataset.design) && 'debated', at.solved && `${at.solved} of ${steps} steps solved`];
     return { row, words: words.filter(Boolean).map(part => part.replaceAll(' ', '\u00a0')).join(' · ') };
   });
   if (!rows.some(({ words }) => words)) return;
@@ -138,8 +144,6 @@ function leavePath() {
 
 const startPath = ({ target }) => {
   const path = target.closest('a:not(.header, .term, .path-summary)')?.closest('[data-path]');
-  // The front page's links don't say that they start a path, so they mustn't replace a saved one.
-  if (home && store.get('dsr.path')) return;
   if (!path || store.get('dsr.path')?.split(' ')[0] === path.dataset.path) return;
   leavePath();
   if (path.dataset.path) store.set('dsr.path', path.dataset.path);
@@ -153,7 +157,7 @@ const retry = () => late.online(show);
 
 function show() {
   showContents();
-  if (store.get('dsr.path') || (store.get('dsr.paths') && main.querySelector('.paths'))) need('paths').catch(retry);
+  if (shortView || store.get('dsr.path') || (store.get('dsr.paths') && main.querySelector('.paths'))) need('paths').catch(retry);
   if (home) showResume();
   if (main.querySelector('.design-cards, .map-list')) showMap();
 }
@@ -166,7 +170,9 @@ addEventListener('storage', e => (e.key === null || e.key.startsWith('dsr.')) &&
 // or one that is hidden to play its races or to project a figure.
 const essay = main.querySelector('.gate[data-essay]');
 const isVisit = () => isProjected() || (essay && (!hasPassedGate(essay.dataset.design) || isPlayOnly()));
-const countsAsRead = () => !isVisit() && !main.querySelector('.gate:not([open])');
+// The short version shows only a part of the pages between the brief and the essay.
+const isExcerpt = shortView && !essay && !main.querySelector('.brief-end');
+const countsAsRead = () => !isVisit() && !isExcerpt && !main.querySelector('.gate:not([open])');
 
 // A page is read once its end was on the screen. A brief ends above its optional dossier.
 const here = (page || 'index.md').replace(/\.md$/, '.html');
@@ -188,4 +194,4 @@ if (entry && end) {
   for (const each of [end, ...main.querySelectorAll('.brief-end')]) watch.observe(each);
 }
 
-export const progress = { LISTS, parse, load, change, listed, lastPage, hasDebated, leavePath, countsAsRead, show, make };
+export const progress = { LISTS, parse, load, change, listed, lastPage, hasDebated, hasFinishedShort, leavePath, countsAsRead, show, make };

@@ -20,7 +20,8 @@ import { FrontPanel } from './lab/front.js';
 import { Knob, describeRange as range, formatNumber as print } from './lab/knob.js';
 import { WatchPanel } from './lab/watch.js';
 import { TwoKnobs, groups, rowsOf } from './map.js';
-import { isCommitted } from './worksheets/gates.js';
+import { shortView } from './short-version/view.js';
+import { hasPredicted } from './worksheets/gates.js';
 
 const LARGEST_SEED = Number.MAX_SAFE_INTEGER;
 const FIRST_SEED = 7;
@@ -64,10 +65,12 @@ class Lab extends HTMLElement {
 
   lock() {
     const sheet = document.querySelector(`design-worksheet[name="${this.number}"]`);
-    if ((isCommitted(this.number) && !sheet?.awaitsVerdict()) || shown(this.show)) return this.unlock();
+    if ((hasPredicted(this.number) && !sheet?.awaitsVerdict()) || shown(this.show)) return this.unlock();
+    // The short version shows the lab without the worksheet.
+    const [href, name] = shortView ? ['evaluate.html?short', 'prediction'] : [`#${sheet?.id}`, 'worksheet'];
     this.locked = make('div', { className: 'lab-locked' },
       make('p', {}, make('b', {}, 'Commit first. '), 'The lab unlocks when you commit your ',
-        sheet ? make('a', { href: '#' + sheet.id }, 'worksheet') : 'worksheet', sheet?.data.assessed ? ', write your verdict and ask for the results.' : ', so that you have a prediction to test.'),
+        sheet ? make('a', { href }, name) : 'worksheet', sheet?.data.assessed ? ', write your verdict and ask for the results.' : ', so that you have a prediction to test.'),
       make('p', {}, button('Show the lab anyway', () => {
         store.set(this.show, '1');
         this.unlock(true);

@@ -71,7 +71,7 @@ const isSet = ({ text }) => text === '1';
 const MINOR = 'your settings and place in the book';
 
 /** @param {string} gate @returns {Kind} */
-const skippedGate = gate => ({
+const openedGate = gate => ({
   key: `dsr.show.${gate}.NN`,
   pattern: new RegExp(`^dsr\\.show\\.${gate}\\.(\\d\\d)$`),
   name: () => MINOR,
@@ -199,12 +199,14 @@ export const KINDS = [
     name: () => MINOR,
     isValid: isSet,
   },
-  skippedGate('lab'),
-  skippedGate('discuss'),
-  skippedGate('debrief'),
+  openedGate('lab'),
+  openedGate('discuss'),
+  openedGate('debrief'),
+  openedGate('short'),
   single('dsr.recent', MINOR),
   single('dsr.path', MINOR),
   { ...single('dsr.paths', MINOR), isValid: OtherRecords.namesIn, merge: OtherRecords.list },
+  single('dsr.short-fix', MINOR),
   single('dsr.last-system', MINOR),
   { key: 'dsr.slides.NAME', pattern: /^dsr\.slides\./, name: () => MINOR },
   single('dsr.worksheet-view', MINOR),

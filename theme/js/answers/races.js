@@ -35,8 +35,13 @@ function validate({ moves, won, solution_shown }) {
 /** Whether the reader has pressed "Show me", or opened the answer or a link to someone's win. @param {string} id */
 export const isSolutionShown = id => store.get(solutionKeyOf(id)) === '1';
 
+const announce = () => document.dispatchEvent(new Event('dsr:race'));
+
 /** @param {string} id */
-export const markSolutionShown = id => store.set(solutionKeyOf(id), '1');
+export function markSolutionShown(id) {
+  store.set(solutionKeyOf(id), '1');
+  announce();
+}
 
 /** Keeps the moves of `win`, and the earlier date. @param {RaceWin} win @param {RaceWin | null} other */
 const combine = (win, other) =>
@@ -56,7 +61,9 @@ const combine = (win, other) =>
  */
 export function saveWin(id, moves, solutionShown) {
   const win = validate({ moves, won: new Date().toISOString(), solution_shown: solutionShown });
-  return wins.write(id, combine(win, read(id)));
+  const saveError = wins.write(id, combine(win, read(id)));
+  announce();
+  return saveError;
 }
 
 /** Returns the reason if the browser refuses the write. @param {string} id Must have a win. */

@@ -11,6 +11,7 @@ export * from '../essay/tab-flag.js';
 export * from '../worksheets/gates.js';
 export * from '../progress.js';
 export * from '../reader-view.js';
+export * from '../short-version/view.js';
 
 import '../book.js';
 import '../code.js';
@@ -18,4 +19,5 @@ import '../hosts.js';
 import '../link-notes.js';
 import '../image-labels.js';
 import '../search/panel.js';
+import '../short-version/default-route.js';
 import '../slider-touch.js';

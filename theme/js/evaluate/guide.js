@@ -2,12 +2,13 @@
 //
 // Committing a question sets its `first`. Committing the last one also sets the worksheet's `committed`, which opens
 // the lab and the debrief. The predict step passes when every interval is within the limits and every miss has its
-// right mechanism.
+// right mechanism. In a short version, the guide has only one screen, and the path leads on from it.
 import * as Designs from '../answers/designs.js';
 import * as Records from '../answers/records.js';
 import { button, make } from '../common/make.js';
 import { printedAnswer } from '../common/paper.js';
-import { announce } from '../worksheets/gates.js';
+import { shortView } from '../short-version/view.js';
+import { announce, hasPredicted, recordShortPrediction } from '../worksheets/gates.js';
 import * as worksheetToml from '../worksheets/worksheet-toml.js';
 import { Prediction } from './prediction.js';
 import * as PredictionResults from './results.js';
@@ -101,6 +102,9 @@ export class WorksheetGuide {
 
   #nextScreen(from = this.#screen) {
     const all = this.#predictions;
+    // An older worksheet may still have the question that this one replaced.
+    const only = shortView && all.find(({ id, question }) => [id, question.became].includes(shortView?.question));
+    if (only) return only.id;
     const current = this.#find(from);
     const unfinished = all.filter(each => !each.isCommitted || (this.#isRevealed(each) && !each.isSettled));
     const next =
@@ -118,7 +122,7 @@ export class WorksheetGuide {
     this.worksheet.message.hidden = true;
     // The question's own result comes first, then any that were waiting for it.
     const revealed = waiting.filter(each => this.#isRevealed(each)).map(each => each.id);
-    this.go(revealed.includes(id) ? id : (revealed[0] ?? this.#nextScreen()));
+    this.go(shortView || revealed.includes(id) ? id : (revealed[0] ?? this.#nextScreen()));
   }
 
   /** @param {Prediction} prediction @param {string} mechanism */
@@ -156,6 +160,7 @@ export class WorksheetGuide {
     const current = this.#find(this.#screen);
     const shown = this.#screen === VERDICT ? worksheet.form.querySelector('.verdict') : current?.fields.el;
     for (const group of worksheet.form.querySelectorAll('fieldset')) group.classList.toggle('current', group === shown);
+    if (shortView && current?.isCommitted) recordShortPrediction(worksheet.number);
     if (current) this.#renderPrediction(current);
     else if (this.#screen === SCORE) this.#renderScore();
     else this.#renderVerdict();
@@ -211,6 +216,24 @@ export class WorksheetGuide {
     return make('p', { className: 'answer-actions' }, primary, ...beside);
   }
 
+  /** @param {Prediction} current @param {Node | string} beside */
+  #next(current, beside) {
+    return shortView ? '' : this.#actions('Next', undefined, this.#returnNote(current), beside);
+  }
+
+  /** The one warning that a short version gives. */
+  #spoilerNote() {
+    const { number } = this.worksheet;
+    if (!shortView || hasPredicted(number)) return '';
+    return make(
+      'p',
+      { className: 'answer-note' },
+      'The rest of the short version gives away this design’s other predictions. To make them first, ',
+      make('a', { className: 'whole-design', href: `evaluate.html#worksheet-${number}` }, 'take the whole design'),
+      '.',
+    );
+  }
+
   /** Says why “Next” leads to an earlier question, if it does. @param {Prediction} current */
   #returnNote(current) {
     const next = this.#find(this.#nextScreen());
@@ -242,11 +265,11 @@ export class WorksheetGuide {
       this.#picture.replaceChildren(make('div', { className: 'guide-diagram' }, diagram));
       this.#body.replaceChildren(
         ...(prediction.isCommitted
-          ? [
-              make('p', {}, `You committed ${prediction.intervalText}.`),
-              this.#actions('Next', undefined, this.#returnNote(prediction), note),
-            ]
-          : [this.#actions(wait ? 'Commit and continue' : 'Commit and see the result', () => this.#commit(id), note)]),
+          ? [make('p', {}, `You committed ${prediction.intervalText}.`), this.#next(prediction, note) || note]
+          : [
+              this.#spoilerNote(),
+              this.#actions(wait ? 'Commit and continue' : 'Commit and see the result', () => this.#commit(id), note),
+            ]),
       );
       return;
     }
@@ -257,7 +280,7 @@ export class WorksheetGuide {
     this.#body.replaceChildren(
       answer.reason.trim() && make('p', { className: 'answer-note' }, `Your reason: ${answer.reason}`),
       ...(prediction.isSettled
-        ? [explanation(prediction), this.#actions('Next', undefined, this.#returnNote(prediction), labLink)]
+        ? [explanation(prediction), this.#next(prediction, labLink)]
         : [mechanisms(prediction, key => this.#choose(prediction, key))]),
       make('details', { hidden: !question.notes.length }, make('summary', {}, 'Numbers and definitions'), this.#notes),
     );

@@ -4,6 +4,7 @@
 // in the debrief.
 import * as Records from '../answers/records.js';
 import { button } from '../common/make.js';
+import { isWithoutCode, shortView } from '../short-version/view.js';
 import { spoilers } from '../worksheets/gates.js';
 import { WorksheetGuide } from './guide.js';
 import { foldOptionalFields } from './verdict.js';
@@ -13,6 +14,7 @@ function setUp() {
   const results = document.querySelector('.worksheet-results');
   // The printed book has worksheets, but no results.
   if (!results) return;
+  if (shortView && isWithoutCode) return;
 
   if (!worksheet.data.assessed) foldOptionalFields(worksheet);
   const guide = new WorksheetGuide(worksheet, JSON.parse(results.textContent));
@@ -67,7 +69,7 @@ function setUp() {
   addEventListener('hashchange', followLink);
   // The front page links to missed questions, whose results only the guide shows.
   const isRevisit = location.hash.startsWith('#question-') && Records.hasSeenResults(worksheet.number);
-  setView(isRevisit || !spoilers.isClassView());
+  setView(isRevisit || Boolean(shortView) || !spoilers.isClassView());
   followLink();
 }
 

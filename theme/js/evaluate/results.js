@@ -59,21 +59,21 @@ export const outcome = prediction =>
 export function mechanisms({ question, answer, result }, onChosen) {
   const options = question.mechanisms.map(({ key, text }) =>
     make(
-      'label',
-      { className: 'answer-option' },
-      make('input', {
-        type: 'radio',
-        name: 'mechanism',
+      'button',
+      {
+        type: 'button',
+        className: 'answer-option',
         value: key,
-        required: true,
-        checked: key === answer.mechanism,
-      }),
+        'aria-pressed': String(key === answer.mechanism),
+        // An option can appear under the pointer, so ignore the rest of a double click on “Commit”.
+        onclick: (/** @type {MouseEvent} */ event) => event.detail < 2 && onChosen(key),
+      },
       text,
     ),
   );
   const wrong = question.mechanisms.find(({ key }) => key === answer.mechanism);
-  const form = make(
-    'form',
+  return make(
+    'div',
     {},
     make('fieldset', {}, make('legend', {}, 'What explains the result?'), ...options),
     wrong
@@ -84,14 +84,7 @@ export function mechanisms({ question, answer, result }, onChosen) {
           result.rebuttals?.[wrong.key] ?? '',
         )
       : '',
-    make('p', {}, make('button', { className: 'btn' }, 'Check explanation')),
   );
-  form.addEventListener('change', () => form.querySelector('.guide-feedback')?.remove());
-  form.addEventListener('submit', event => {
-    event.preventDefault();
-    onChosen(String(new FormData(form).get('mechanism')));
-  });
-  return form;
 }
 
 /** @param {Prediction} prediction */

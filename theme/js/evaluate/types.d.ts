@@ -4,8 +4,13 @@ interface GuideData {
   assessed: boolean;
   /** SVG, by name. */
   diagrams: Record<string, string>;
-  /** `notes` is HTML. */
-  questions: (AnswerQuestion & { mechanisms: { key: string; text: string }[]; notes: string[]; diagram: string })[];
+  /** `notes` is HTML. A former question `became` the one that replaced it. */
+  questions: (AnswerQuestion & {
+    mechanisms: { key: string; text: string }[];
+    notes: string[];
+    diagram: string;
+    became?: string;
+  })[];
 }
 
 /** `explanation`, `chart` and `link` are HTML. */

@@ -39,7 +39,7 @@ function setUp() {
   const panel = make('section', { className: 'reader-progress', 'aria-label': 'Your progress' });
   const ending = make('section', { className: 'path-ending' });
   const exportControl = Transfer.exportControl();
-  const finished = Paths.ALL.find(({ id }) => location.hash === Paths.endingOf(id));
+  const finished = Paths.find(({ id }) => location.hash === Paths.endingOf(id));
   const folders = Designs.folders().filter(folder => folder !== Designs.DRILLS);
   const drills = [...document.querySelectorAll('#contents a')].flatMap(
     link => /^drills\/\d\d/.exec(link.getAttribute('data-page') ?? '')?.[0] ?? [],
@@ -73,6 +73,7 @@ function setUp() {
     const names = items.map(({ name }) => name);
     const counts = {
       started: names.filter(isStarted),
+      'finished in the short version': names.filter(progress.hasFinishedShort),
       predicted: names.filter(isCommitted),
       'fixed in the lab': names.filter(hasReachedGoal),
       debated: names.filter(progress.hasDebated),
@@ -161,13 +162,14 @@ function setUp() {
     }
     try {
       const designs = await Promise.all(started.map(Designs.load));
+      const own = finished?.folder ? await Designs.load(finished.folder) : undefined;
       if (render !== renders) return;
       const task = NextTask.choose(
         designs,
         folders.filter(folder => !started.includes(folder)),
         drills,
       );
-      if (finished) return showEnding(Ending.render(finished, designs, task));
+      if (finished) return showEnding(Ending.render(finished, designs, task, own));
       showTask(task);
       calibration.after(Missed.render(designs));
       calibration.replaceChildren(...(await CalibrationReport.render(designs, calibration.clientWidth)));

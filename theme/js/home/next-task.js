@@ -7,7 +7,7 @@ import { store } from '../common/store.js';
 import * as Reading from '../essay/reading.js';
 import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
-import { isCommitted } from '../worksheets/gates.js';
+import { isCommitted, storedWorksheet } from '../worksheets/gates.js';
 import { startedChecks } from './reality-links.js';
 
 /** @typedef {{why: string, label: string, href: string, isForReader?: boolean}} Task */
@@ -29,10 +29,16 @@ const taskIn =
   ({ number, folder, title }) =>
   (label, href) => ({ why: `Next in ${number} ${title}:`, label, href: `designs/${folder}/${href}` });
 
+/** Whether the reader finished the short version, and has made no other prediction since. @param {string} number */
+const stoppedAfterShort = number =>
+  progress.hasFinishedShort(number) &&
+  Object.values(storedWorksheet(number).answers ?? {}).filter(answer => answer?.low).length < 2;
+
 /** The next thing in a design's own order. @param {Design} design @returns {Task | undefined} */
 function inDesign(design) {
   const { number, folder, steps } = design;
   const [base, task] = [`designs/${folder}/`, taskIn(design)];
+  if (stoppedAfterShort(number)) return undefined;
   if (!hasPredicted(number))
     return task(`${hasWorksheet(number) ? 'Continue' : 'Make'} your predictions`, `evaluate.html#worksheet-${number}`);
   // Someone who went straight on to the debrief has chosen to skip the code.

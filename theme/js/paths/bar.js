@@ -1,114 +1,119 @@
 // Shows the reader's place on a path, and its next step, in a bar on every page and again where the step ends.
-import * as Goals from '../answers/goals.js';
-import * as Votes from '../answers/votes.js';
 import { button, make } from '../common/make.js';
 import { progress } from '../progress.js';
-import { isCommitted } from '../worksheets/gates.js';
+import { shortView } from '../short-version/view.js';
 import * as Cards from './cards.js';
+import * as Here from './here.js';
 import * as Paths from './paths.js';
 
-/** Whether this page has a lab goal that is neither reached nor given up. @param {string} design */
-const hasOpenGoal = design =>
-  document.querySelector('.goal-data') !== null && !Goals.read(design) && !Goals.isSolutionShown(design);
+/** @typedef {NonNullable<ReturnType<typeof Paths.current>>} ShownPath */
 
-function setUp() {
-  /** @typedef {NonNullable<ReturnType<typeof Paths.current>>} ActivePath */
-  const { root = '', page = '', first } = document.documentElement.dataset;
-  // The front page offers the next step itself.
-  if (first !== undefined) return;
-  const here = page.replace(/\.md$/, '.html');
-  const [, design, tab] = /(\d\d)-[^/]+\/(\w+)/.exec(here) ?? [];
-  const kicker = [...(document.querySelector('.kicker')?.childNodes ?? [])].find(node =>
-    /self-study|min read/.test(node.nodeValue ?? ''),
+const { root = '', first } = document.documentElement.dataset;
+
+/** @param {string} href @param {string} text @param {object} [properties] */
+const link = (href, text, properties) => make('a', { href: root + href, ...properties }, text);
+
+/** Leads on from the open page. @param {ShownPath} path @param {Paths.Stop} opened */
+function nextLinks({ id, next }, opened) {
+  const [preferred, ...others] = Here.available(next, id);
+  if (!preferred) {
+    const onclick = () => Paths.finish(id);
+    return [link(`index.html${Paths.endingOf(id)}`, 'Finish', { className: 'btn', onclick })];
+  }
+  const [verb, className] = Here.isUnfinished(opened) ? ['Skip to', 'btn quiet'] : ['Next', 'btn'];
+  return [
+    link(preferred.href, `${verb}: ${preferred.title}`, { className }),
+    ...others.map(({ href, title }) => link(href, `Or: ${title}`, { className: 'btn quiet' })),
+  ];
+}
+
+/** A brief and an essay can end above the foot of the page, which is what usually marks one as read. @param {Element} link */
+function markAsRead(link) {
+  const path = Here.path();
+  if (!path?.opened || !(link instanceof HTMLAnchorElement)) return;
+  const [next] = path.next;
+  const movesOn = next ? link.pathname.endsWith(next.address) : link.hash === Paths.endingOf(path.id);
+  if (movesOn && document.querySelector('.brief-end, .essay-ending') && progress.countsAsRead())
+    progress.change('dsr.read', [Here.page]);
+}
+
+/** @param {MouseEvent} event */
+function followLink({ target }) {
+  const followed = target instanceof Element ? target.closest('a') : null;
+  if (!followed) return;
+  markAsRead(followed);
+  // Someone on a longer path stays on it, and the bar leads them back.
+  if (followed.matches('.whole-design') && Paths.current()?.folder) progress.leavePath();
+}
+
+/** @param {() => void} change */
+function update(change) {
+  change();
+  document.dispatchEvent(new Event('dsr:path'));
+  show();
+  document.querySelector('main')?.focus({ preventScroll: true });
+}
+
+/** @param {ShownPath} path @param {Paths.Stop} opened */
+function markEnd(path, opened) {
+  // In a short version, the foot of the page is next to the work, and the bar already offers to skip it.
+  if (shortView && Here.isUnfinished(opened)) return;
+  const ending = (/** @type {string} */ note) =>
+    make('p', { className: 'path-next' }, ...nextLinks(path, opened), note);
+  document.querySelector('.reading-path')?.append(ending(''));
+  if (opened.kind === 'essay')
+    document.querySelector('.essay-ending ~ h2')?.before(ending('The rest of this page is optional.'));
+}
+
+/** @param {ShownPath} path */
+function barOf(path) {
+  const { id, name, stop, opened } = path;
+  const isHere = opened && opened === stop;
+  const otherWays = isHere ? Here.available(path.alternatives, id).filter(each => each !== opened) : [];
+  return make(
+    'nav',
+    { className: 'path-bar', 'aria-label': 'Your path' },
+    make('span', {}, make('b', {}, name), `, ${stop.place}`),
+    opened && !isHere ? button('Continue from here', () => update(() => Paths.moveTo(id, Here.address)), 'link') : '',
+    ...otherWays.map(({ href, title }) => link(href, title)),
+    shortView
+      ? make('a', { className: 'whole-design', href: Here.wholeDesign() }, 'Whole design')
+      : button('Leave path', () => update(progress.leavePath), 'link'),
+    isHere ? nextLinks(path, opened)[0] : link(stop.href, `Back to: ${stop.title}`, { className: 'btn' }),
   );
-  const fullTimes = kicker?.nodeValue ?? '';
+}
 
-  /** @param {ActivePath} path */
-  function nextLink({ id, stop, next }) {
-    if (stop.address !== here) return make('a', { className: 'btn', href: root + stop.href }, `Back to: ${stop.title}`);
-    const isEarly =
-      (tab === 'evaluate' && (!isCommitted(design) || hasOpenGoal(design))) ||
-      (tab === 'discuss' && !Votes.read(design)?.second);
-    const onclick = () => {
-      if (!next) Paths.finish(id);
-    };
-    return make(
-      'a',
-      {
-        className: isEarly ? 'btn quiet' : 'btn',
-        href: root + (next?.href ?? `index.html${Paths.endingOf(id)}`),
-        onclick,
-      },
-      next ? `${isEarly ? 'Skip to' : 'Next'}: ${next.title}` : 'Finish the path',
-    );
-  }
+let shown = '';
 
-  /**
-   * A step can end above the foot of its page, which is what usually marks a page as read. Any link to the next stop
-   * ends such a step.
-   * @param {MouseEvent} event
-   */
-  function markAsRead({ target }) {
-    const link = target instanceof Element ? target.closest('a') : null;
-    const path = link && Paths.current(here);
-    if (path?.stop.address !== here || !document.querySelector(path.stop.endsBefore ?? '.brief-end')) return;
-    const movesOn = path.next ? link?.pathname.endsWith(path.next.address) : link?.hash === Paths.endingOf(path.id);
-    const isLocked = !progress.countsAsRead() || (tab === 'evaluate' && !isCommitted(design));
-    if (movesOn && !isLocked) progress.change('dsr.read', [here]);
-  }
+function show() {
+  Cards.show();
+  const path = Here.path();
+  const bar = path && barOf(path);
+  // Every keystroke in an editor arrives here, and replacing the bar would take the focus out of it.
+  const state = `${bar?.outerHTML} ${path?.opened && Here.isUnfinished(path.opened)}`;
+  if (state === shown) return;
+  shown = state;
+  for (const old of document.querySelectorAll('.path-bar, .path-next')) old.remove();
+  if (!path || !bar) return;
+  // A coding step fills the window, so the bar takes the place of its links to the other steps.
+  const stepLinks = shortView && document.querySelector('.step-links');
+  if (stepLinks) stepLinks.after(bar);
+  else document.body.append(bar);
+  if (path.opened && (shortView || path.opened === path.stop)) markEnd(path, path.opened);
+}
 
-  /** @param {() => void} change */
-  function update(change) {
-    change();
-    document.dispatchEvent(new Event('dsr:path'));
-    show();
-    document.querySelector('main')?.focus({ preventScroll: true });
-  }
+function arrive() {
+  Here.recordVisit();
+  show();
+}
 
-  /** @param {ActivePath} path */
-  function markStep(path) {
-    const { minutes, endsBefore } = path.stop;
-    if (kicker && minutes) kicker.nodeValue = ` · About ${minutes} min for this step · `;
-    document.querySelector('.reading-path')?.append(make('p', { className: 'path-next' }, nextLink(path)));
-    if (!endsBefore) return;
-    document
-      .querySelector(endsBefore)
-      ?.before(make('p', { className: 'path-next' }, nextLink(path), 'The rest of this page is optional.'));
-  }
-
-  function show() {
-    for (const old of document.querySelectorAll('.path-bar, .path-next')) old.remove();
-    if (kicker) kicker.nodeValue = fullTimes;
-    Cards.show();
-    const path = Paths.current(here);
-    if (!path) return;
-    const place = make('span', {}, make('b', {}, path.name), `, ${path.stop.place}`);
-    document.body.append(
-      make(
-        'nav',
-        { className: 'path-bar', 'aria-label': 'Your path' },
-        place,
-        path.includesOpened && path.stop.address !== here
-          ? button('Continue from here', () => update(() => Paths.moveTo(path.id, here)), 'link')
-          : '',
-        button('Leave path', () => update(progress.leavePath), 'link'),
-        nextLink(path),
-      ),
-    );
-    if (path.stop.address === here) markStep(path);
-  }
-
-  function arrive() {
-    Paths.recordVisit(here);
-    show();
-  }
-
+// The front page offers the next step itself.
+if (first === undefined) {
   arrive();
   addEventListener('pageshow', ({ persisted }) => persisted && arrive());
   addEventListener('storage', ({ key }) => [null, 'dsr.path', 'dsr.paths'].includes(key) && show());
-  // Capturing runs this before “Finish the path” ends the path.
-  document.addEventListener('click', markAsRead, true);
-  for (const type of ['dsr:commit', 'dsr:goal', 'dsr:vote']) document.addEventListener(type, show);
+  // Capturing runs this before “Finish” ends the path.
+  document.addEventListener('click', followLink, true);
+  for (const type of ['commit', 'short-prediction', 'answers', 'goal', 'race', 'vote'])
+    document.addEventListener(`dsr:${type}`, show);
 }
-
-setUp();

@@ -1,4 +1,4 @@
-// Shows the reader's progress on each path's card in src/paths.md.
+// Shows the reader's progress on each path's card in src/how-to-use.md.
 import { make } from '../common/make.js';
 import * as Paths from './paths.js';
 
@@ -30,7 +30,7 @@ function showCard(card, path) {
 }
 
 export function show() {
-  for (const path of Paths.ALL) {
+  for (const path of Paths.LISTED) {
     const card = document.querySelector(`.paths > [data-path="${path.id}"]`);
     if (card) showCard(card, path);
   }

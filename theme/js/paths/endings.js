@@ -1,23 +1,10 @@
-// What each path leaves the reader with. Only the front page imports this, because the lessons are spoilers.
+// What each longer path leaves the reader with. Only the front page imports this, because the lessons are spoilers.
 
 /**
  * `givesAway` lists the designs that the lessons come from, and `next` lists pages in order of preference.
  * @type {Record<string, {givesAway: string[], lessons: [string, string][], next: string[], why: string}>}
  */
 export const ENDINGS = {
-  hour: {
-    givesAway: ['04'],
-    lessons: [
-      ['An outage can outlive its cause.', 'Late responses cause retries, and retries make responses late.'],
-      [
-        'Backoff changes when attempts are sent, not how many.',
-        'To cut the load, set a retry budget that fits within the headroom.',
-      ],
-      ['Bound the queue by time.', 'Reject work that can’t finish before its caller times out.'],
-    ],
-    next: ['drills/01', 'drills/03'],
-    why: 'Diagnose and repair an incident from its dashboard, with no code.',
-  },
   'on-call': {
     givesAway: ['04', '06', '08', '15'],
     lessons: [

@@ -1,67 +1,70 @@
-// The short paths in src/paths.md, and the reader's place on each. A step can have several stops, each on its own page.
+// The paths, and the reader's place on each: every design's short version, and those listed in src/how-to-use.md. A
+// step can have several stops, each on its own page.
 //
 // tests/browser/specs/paths.spec.mjs compares these paths with that page's lists. A link with or inside
-// `data-path="ID"` starts a path, and an empty ID leaves any path (see progress.js).
+// `data-path="ID"` starts a path, and an empty ID leaves any path (see progress.js). A short version needs no such
+// link, because its pages' addresses have `?short`.
+import { folders, numberOf } from '../answers/designs.js';
 import { store } from '../common/store.js';
 import { progress } from '../progress.js';
+import { NO_CODE } from '../short-version/view.js';
 
 /**
- * @typedef {object} Stop
+ * @typedef {object} Page
  * @property {string} href
+ * @property {string} [address] What is stored as the reader's place. Defaults to `href` without its query.
  * @property {string} [title] Defaults to the page's name.
- * @property {number} [minutes]
- * @property {string} [endsBefore] Selects the first element that the path skips.
+ * @property {'brief' | 'predict' | 'code' | 'goal' | 'race' | 'debate' | 'essay'} [kind] Its part in a short version.
  */
-/** @typedef {{id: string, name: string, steps: Stop[][]}} Path */
+/**
+ * A stop is a list of pages, of which the reader needs only one.
+ * @typedef {{id: string, name: string, steps: Page[][][], folder?: string}} Path `folder` marks a short version.
+ */
+/** @typedef {ReturnType<typeof stopsOf>[number]} Stop */
 
 const ACTIVE = 'dsr.path';
 const PLACES = 'dsr.paths';
 const FINISHED = 'finished';
-const RETRIES = 'designs/04-retry-storm';
 
-/** @param {string} name @returns {Stop[]} */
-const page = name => [{ href: `${name}.html` }];
+/** @param {string} name @returns {Page[][]} */
+const page = name => [[{ href: `${name}.html` }]];
 /** @param {string} folder */
-const design = folder =>
+const wholeDesign = folder =>
   ['index', 'evaluate', 'exercise', 'discuss', 'debrief'].flatMap(name => page(`designs/${folder}/${name}`));
 
-/** Design 04 without its code. @type {Stop[][]} */
-const ONE_HOUR = [
-  [{ href: `${RETRIES}/index.html`, title: 'Read the brief', minutes: 5 }],
-  [
-    {
-      href: `${RETRIES}/evaluate.html#worksheet-04`,
-      title: 'Predict, then fix the outage',
-      minutes: 35,
-      endsBefore: '.lab-frame + *',
-    },
-  ],
-  [
-    {
-      href: `${RETRIES}/discuss.html#the-debate-add-a-circuit-breaker`,
-      title: 'Take a side in the debate',
-      minutes: 10,
-      endsBefore: '.debate + *',
-    },
-  ],
-  [
-    {
-      href: `${RETRIES}/debrief.html`,
-      title: 'Read the debrief',
-      minutes: 10,
-      endsBefore: '.essay-ending ~ h2',
-    },
-  ],
-];
+/** A design has at most one of the goal and the race. @param {string} folder @returns {Page[][]} */
+function shortStops(folder) {
+  const at = (/** @type {string} */ name) => `designs/${folder}/${name}.html?short`;
+  const [goal, race] = [`${at('evaluate')}=${NO_CODE}`, `${at('debrief')}=${NO_CODE}`];
+  return [
+    [{ kind: 'brief', href: at('index') }],
+    [{ kind: 'predict', href: at('evaluate'), title: 'Predict the failure' }],
+    [
+      { kind: 'code', href: at('exercise'), title: 'Fix it in Rust' },
+      { kind: 'goal', href: goal, address: goal, title: 'Fix it without code' },
+      { kind: 'race', href: `${race}&play`, address: race, title: 'Break it without code' },
+    ],
+    [{ kind: 'debate', href: at('discuss'), title: 'Take a side in the debate' }],
+    [{ kind: 'essay', href: at('debrief'), title: 'Read the essay' }],
+  ];
+}
+
+/** @param {string} folder @returns {Path} */
+export function shortPath(folder) {
+  const number = numberOf(folder);
+  // Design 04's replaced the one-hour path, whose ID readers have stored.
+  const id = number === '04' ? 'hour' : `short-${number}`;
+  return { id, name: `Short version of ${number}`, steps: shortStops(folder).map(stop => [stop]), folder };
+}
 
 /** @type {Path[]} */
-export const ALL = [
-  { id: 'hour', name: 'One-hour path', steps: ONE_HOUR },
+export const LISTED = [
+  shortPath('04-retry-storm'),
   {
     id: 'on-call',
     name: 'On-call path',
     steps: [
-      ...['04-retry-storm', '06-backlogged-pipeline', '08-coast-to-coast-failover', '15-data-rollout'].map(design),
+      ...['04-retry-storm', '06-backlogged-pipeline', '08-coast-to-coast-failover', '15-data-rollout'].map(shortStops),
       page('drills/01'),
     ],
   },
@@ -69,9 +72,10 @@ export const ALL = [
     id: 'interview',
     name: 'Interview path',
     steps: [
-      ONE_HOUR.flat(),
+      shortStops('04-retry-storm'),
       page('method'),
-      ...['01-photo-store', '07-quorum-store', '17-capstone'].map(design),
+      ...['01-photo-store', '07-quorum-store'].map(shortStops),
+      wholeDesign('17-capstone'),
       page('drills/02'),
     ],
   },
@@ -82,6 +86,9 @@ export const ALL = [
   },
 ];
 
+/** @param {(path: Path) => boolean} isWanted */
+export const find = isWanted => LISTED.find(isWanted) ?? folders().map(shortPath).find(isWanted);
+
 /** A page's name in the sidebar, or nothing if the book has no such page. @param {string} address */
 export function nameOf(address) {
   const link = document.querySelector(`#contents a[data-page="${CSS.escape(address)}"]`);
@@ -90,44 +97,60 @@ export function nameOf(address) {
   return name && /^drills\/\d/.test(address) ? `Drill ${name}` : name;
 }
 
-/** @param {Path} path */
+/** Every page of a path. The alternatives at one stop have the same `position`. @param {Path} path */
 export const stopsOf = ({ steps }) =>
-  steps.flatMap((step, index) =>
-    step.map(stop => {
-      const [address] = stop.href.split('#');
-      return { title: nameOf(address), ...stop, address, step: index, place: `step ${index + 1} of ${steps.length}` };
-    }),
-  );
+  steps
+    .flatMap((stops, step) => stops.map(pages => ({ pages, step })))
+    .flatMap(({ pages, step }, position) =>
+      pages.map(each => {
+        const address = each.address ?? each.href.split('?')[0];
+        const place = `step ${step + 1} of ${steps.length}`;
+        return { title: nameOf(address), ...each, address, position, step, place };
+      }),
+    );
 
-/** The furthest stored stop on a path, or -1. An import can add a second one. @param {Path} path */
-function savedIndex(path) {
-  const places = progress.listed(PLACES).add(store.get(ACTIVE));
-  return stopsOf(path).findLastIndex(({ address }) => places.has(`${path.id} ${address}`));
-}
-
-/** The stop that the reader has reached, whether or not the path is active. @param {Path} path */
+/**
+ * The stop that the reader has reached, whether or not the path is active. An import can add a second one, and the
+ * furthest counts.
+ * @param {Path} path
+ */
 export function placeOn(path) {
-  const index = savedIndex(path);
-  return index < 0 ? undefined : stopsOf(path)[index];
+  const places = progress.listed(PLACES).add(store.get(ACTIVE));
+  return stopsOf(path).findLast(({ address }) => places.has(`${path.id} ${address}`));
 }
 
 /** @param {Path} path */
 export const isFinished = ({ id }) => progress.listed(PLACES).has(`${id} ${FINISHED}`);
 
+const active = () => find(({ id }) => id === store.get(ACTIVE)?.split(' ')[0]);
+
 /**
- * The active path, if any. The reader is at the furthest stop that they reached in order, so looking back or ahead
- * doesn't move them. They may skip an exercise.
- * @param {string} [opened] The open page.
+ * Whether opening a stop moves the reader there. Looking back doesn't, and nor does looking ahead, except to work in a
+ * short version: only its own buttons lead past its brief. They may skip a whole design's exercise.
+ * @param {Stop[]} stops @param {Stop} from @param {Stop} to
  */
-export function current(opened) {
-  const [id] = (store.get(ACTIVE) ?? '').split(' ');
-  const path = ALL.find(each => each.id === id);
+function movesTo(stops, from, to) {
+  const skipped = stops.filter(({ position }) => position > from.position && position < to.position);
+  const isInOrder = skipped.every(({ href }) => href.endsWith('/exercise.html'));
+  return to.position >= from.position && (isInOrder || (to.kind !== undefined && to.kind !== 'brief'));
+}
+
+/**
+ * The path to show, if any, and the reader's place on it.
+ * @param {string} [address] The open page's, as a stop.
+ * @param {string} [folder] The design whose short version is open. It is the path, unless the active one includes it.
+ */
+export function current(address, folder) {
+  const isOnPath = (/** @type {Path} */ path) => stopsOf(path).some(stop => stop.address === address);
+  let path = active();
+  if (folder && !(path && isOnPath(path))) path = shortPath(folder);
   if (!path) return undefined;
   const stops = stopsOf(path);
-  const [from, to] = [savedIndex(path), stops.findIndex(({ address }) => address === opened)];
-  const isNext = to > from && stops.slice(from + 1, to).every(({ address }) => address.endsWith('/exercise.html'));
-  const index = Math.max(0, from < 0 || isNext ? to : from);
-  return { id, name: path.name, stop: stops[index], next: stops.at(index + 1), includesOpened: to >= 0 };
+  const [saved, opened] = [placeOn(path), stops.find(stop => stop.address === address)];
+  const stop = opened && (!saved || movesTo(stops, saved, opened)) ? opened : (saved ?? stops[0]);
+  /** The pages of the stop that is `offset` after the open one. @param {number} offset */
+  const around = offset => stops.filter(({ position }) => opened && position === opened.position + offset);
+  return { ...path, stop, opened, alternatives: around(0), next: around(1) };
 }
 
 /** Replaces a path's place. A path that was finished stays finished. @param {string} id @param {string} place */
@@ -138,14 +161,16 @@ function savePlace(id, place) {
 
 /** @param {string} id @param {string} address */
 export function moveTo(id, address) {
+  if (id !== active()?.id) progress.leavePath();
   savePlace(id, address);
   store.set(ACTIVE, `${id} ${address}`);
 }
 
-/** @param {string} address */
-export function recordVisit(address) {
-  const path = current(address);
-  if (path) moveTo(path.id, path.stop.address);
+/** @param {string} address @param {string} [folder] As for `current`. */
+export function recordVisit(address, folder) {
+  const path = current(address, folder);
+  // A look at a brief doesn't start its short version, or leave the path that the reader is on.
+  if (path && (path.id === active()?.id || path.opened?.kind !== 'brief')) moveTo(path.id, path.stop.address);
 }
 
 /** @param {string} id The active path's. */

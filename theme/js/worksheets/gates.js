@@ -31,13 +31,28 @@ export const spoilers = {
   blockers: ({ answers }, waitsFor = []) => waitsFor.filter(id => answers?.[id] && !pair(answers[id].first)),
   awaitsVerdict: ({ committed, verdict }, assessed) =>
     assessed && !(committed && [verdict?.decision, verdict?.reverses_when].every(text => String(text ?? '').trim())),
-  areUnlocked: (number, assessed) => isCommitted(number) && !spoilers.awaitsVerdict(storedWorksheet(number), assessed),
+  areUnlocked: (number, assessed) => hasPredicted(number) && !spoilers.awaitsVerdict(storedWorksheet(number), assessed),
   isClassView: () => store.get(VIEW_KEY) === 'class',
   setView: view => store.set(VIEW_KEY, view),
 };
 
-/** Whether the reader has committed a design's worksheet, or chosen "Show anyway". @param {string} number */
-export const hasPassedGate = number => isCommitted(number) || store.get(`dsr.show.debrief.${number}`) === '1';
+/** @param {string} number */
+const shortKeyOf = number => `dsr.show.short.${number}`;
+/** Answering the same question in the whole worksheet doesn't count, because the reader wasn't warned. @param {string} number */
+export const hasShortPrediction = number => store.get(shortKeyOf(number)) === '1';
+
+/** @param {string} number */
+export function recordShortPrediction(number) {
+  if (hasShortPrediction(number)) return;
+  store.set(shortKeyOf(number), '1');
+  document.dispatchEvent(new Event('dsr:short-prediction'));
+}
+
+/** Whether the reader has made the predictions that open a design's lab, examples and essay. @param {string} number */
+export const hasPredicted = number => isCommitted(number) || hasShortPrediction(number);
+
+/** The same, or the reader has chosen "Show anyway". @param {string} number */
+export const hasPassedGate = number => hasPredicted(number) || store.get(`dsr.show.debrief.${number}`) === '1';
 
 // An essay's gate starts open, and belongs to essay/gate.js.
 const gates = () =>

@@ -1,5 +1,5 @@
 // Turns an exercise page into an overview and one workspace per step. A URL fragment inside a step shows that step
-// alone, and any other shows the overview.
+// alone, and any other shows the overview. A short version has only its one step.
 //
 // A step starts with an `h3` and the `.step-facts` that `{{step NN.KIND}}` writes. Everything else comes from
 // assets/exercises/NN.js, so a new design needs no page code. The editor loads when a step opens, and the WebAssembly
@@ -13,6 +13,7 @@ import * as Records from '../answers/records.js';
 import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
+import { shortView } from '../short-version/view.js';
 import * as Dom from './dom.js';
 import { revealWhenSolved } from './hidden-task.js';
 import { StepNavigation } from './navigation.js';
@@ -77,6 +78,7 @@ function setUp() {
         codingSteps.set(section, codingStep);
         codingStep.mount();
         codingStep.setOpen(section === navigation.current);
+        if (shortView) codingStep.showFirstResult();
       }
       document.dispatchEvent(new Event('dsr:table'));
       void AnswerExport.prepare();
@@ -102,12 +104,14 @@ function setUp() {
 
   function route() {
     const target = document.getElementById(location.hash.slice(1).replace(/^(workspace-\w+)-claim$/, '$1'));
-    const current = sections.find(({ element }) => element.contains(target));
+    const current = sections.find(({ kind, element }) =>
+      shortView ? kind === shortView.step : element.contains(target),
+    );
     navigation.current = current;
     setLayout(Boolean(current));
     for (const section of sections) section.element.classList.toggle('current', section === current);
     for (const [section, codingStep] of codingSteps) codingStep.setOpen(section === current);
-    for (const link of bar.querySelectorAll('a')) {
+    for (const link of /** @type {NodeListOf<HTMLAnchorElement>} */ (bar.querySelectorAll('.step-links a'))) {
       link.setAttribute('aria-current', link.hash === `#${current?.anchor}` ? 'step' : 'false');
     }
     document.title = current ? `${current.title} · ${pageTitle}` : pageTitle;

@@ -2,8 +2,12 @@
 import * as Status from '../answers/status.js';
 import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
+import { shortView } from '../short-version/view.js';
 import * as Dom from './dom.js';
 import * as StepLink from './step-link.js';
+
+/** @param {HTMLElement} link */
+const nextParagraph = link => make('p', { className: 'workspace-next' }, link);
 
 export class StepNavigation {
   /** Empty until the design's data has loaded. @type {ExerciseStep[]} */
@@ -74,7 +78,7 @@ export class StepNavigation {
       { className: 'step-bar', 'aria-label': 'Steps' },
       make(
         'a',
-        { href: `#${heading.id}`, className: 'step-back' },
+        { href: shortView ? 'exercise.html' : `#${heading.id}`, className: 'step-back' },
         title,
         make('span', { className: 'sr' }, ': overview'),
       ),
@@ -82,7 +86,7 @@ export class StepNavigation {
       make(
         'span',
         { className: 'workspace-file-actions' },
-        make('a', { href: 'index.html' }, 'Brief'),
+        make('a', { href: shortView ? 'index.html?short' : 'index.html' }, 'Brief'),
         button('Copy link', () => this.current && StepLink.copy(this.current), 'link'),
         button('Export or import', () => Dom.dialog('Export or import your answers', Transfer.controls()), 'link'),
       ),
@@ -91,6 +95,10 @@ export class StepNavigation {
 
   /** Links to the first unfinished step, or to the next one after `current`. @param {StepSection} [current] */
   nextLink(current) {
+    if (shortView)
+      return nextParagraph(
+        make('a', { className: 'btn', href: 'discuss.html?short' }, 'Next: Take a side in the debate'),
+      );
     const link = make('a', { className: 'btn' });
     const index = current ? this.sections.indexOf(current) : -1;
     const others = [...this.sections.slice(index + 1), ...this.sections.slice(0, Math.max(index, 0))];
@@ -106,6 +114,6 @@ export class StepNavigation {
       link.textContent = next ? `${current ? 'Next:' : 'Open'} ${target}` : 'All steps solved: discuss the design';
       link.classList.toggle('quiet', Boolean(here && Status.isClaimDue(here)));
     });
-    return make('p', { className: 'workspace-next' }, link);
+    return nextParagraph(link);
   }
 }

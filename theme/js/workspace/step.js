@@ -163,6 +163,11 @@ export class CodingStep {
       requestAnimationFrame(() => this.followUp.claim?.scrollIntoView({ block: 'nearest' }));
   }
 
+  /** Runs the starter, or an answer that has passed. Running any other text would record an attempt. */
+  showFirstResult() {
+    if (!this.#isScratch && ['untouched', 'solved'].includes(Status.of(this.step))) void this.#run();
+  }
+
   /** Swaps the graded answer and the scratch copy, or changes what the copy is for. */
   #switchEditor() {
     const { results, followUp } = this;

@@ -2,7 +2,7 @@
 // choice, so the learner is asked only once.
 import { make } from '../common/make.js';
 import { store } from '../common/store.js';
-import { isCommitted } from '../worksheets/gates.js';
+import { hasPredicted } from '../worksheets/gates.js';
 import { spoilerGate } from './dom.js';
 
 /** @param {string} number */
@@ -12,7 +12,7 @@ const keyOf = number => `dsr.show.lab.${number}`;
 const closedGates = new Map();
 
 /** @param {string} number */
-export const isClosed = number => !isCommitted(number) && store.get(keyOf(number)) !== '1';
+export const isClosed = number => !hasPredicted(number) && store.get(keyOf(number)) !== '1';
 
 /** Opening one gate opens the others too. @param {HTMLElement} element @param {string} number @param {'example' | 'replay'} noun @param {() => void} reveal */
 export function ask(element, number, noun, reveal) {

@@ -16,4 +16,5 @@ pub(crate) mod predictions;
 pub(crate) mod reality;
 pub(crate) mod review_questions;
 pub(crate) mod reviews;
+pub(crate) mod short_version;
 pub(crate) mod sources;

@@ -6,6 +6,7 @@ mod agenda;
 mod answers;
 mod blocks;
 mod booklet;
+mod brief_end;
 mod cards;
 mod citations;
 mod discuss;

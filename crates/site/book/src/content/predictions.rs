@@ -1,6 +1,6 @@
 //! Parses a design's `predictions.toml`: what the Evaluate page shows with each worksheet question and its result.
 
-use design_schema::manifest::{Manifest, ever};
+use design_schema::manifest::{Manifest, Step, StepKind, ever};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 
@@ -12,10 +12,12 @@ pub(crate) const ASSESSED: &str = " data-assessed";
 
 /// The contents of the file.
 #[derive(Debug, Default, Deserialize)]
-#[serde(default, deny_unknown_fields)]
+#[serde(default, deny_unknown_fields, rename_all = "kebab-case")]
 pub(crate) struct Predictions {
     /// Whether the results wait for the reader's verdict.
     pub assessed: bool,
+    /// The id of the one question that the design's short version asks.
+    pub short_version: Option<String>,
     /// Prompts for the verdict, by field, in place of the general ones.
     pub verdict: BTreeMap<String, String>,
     /// Terms that the questions use. The Evaluate page also lists them together.
@@ -90,11 +92,33 @@ impl Predictions {
                 ));
             }
         }
+        self.check_short_version(manifest)?;
         let is_unused = |key: &&String| !self.questions.values().any(|screen| screen.needs.contains(key));
         match self.definitions.keys().chain(self.reminders.keys()).find(is_unused) {
             Some(key) => Err(format!("no question needs “{key}”; list it in `needs`, or remove it")),
             None => Ok(()),
         }
+    }
+
+    fn check_short_version(&self, manifest: &Manifest) -> Result<(), String> {
+        let Some(id) = &self.short_version else { return Ok(()) };
+        let waits = self
+            .questions
+            .get(id)
+            .is_some_and(|screen| !screen.waits_for.is_empty());
+        let has_fix = |step: &Step| matches!(step.kind, StepKind::Operate | StepKind::Choose);
+        let problem = if !manifest.questions.iter().any(|question| question.id == *id) {
+            "design.toml has no such question; use the id of a current one"
+        } else if waits {
+            "its result waits for another question; choose one without `waits-for`"
+        } else if self.assessed {
+            "an assessed worksheet holds its results back; remove `short-version` or `assessed`"
+        } else if !manifest.steps.iter().any(has_fix) {
+            "a short version needs an operate or choose step; add one, or remove `short-version`"
+        } else {
+            return Ok(());
+        };
+        Err(format!("`short-version` is “{id}”, but {problem}"))
     }
 
     fn note(&self, key: &str) -> Option<&String> {
@@ -132,6 +156,7 @@ impl Predictions {
 mod tests {
     use super::*;
     use crate::content::catalogue::{Catalogue, Entry};
+    use crate::content::short_version::ShortVersion;
     use std::path::Path;
     use std::sync::LazyLock;
 
@@ -200,6 +225,29 @@ mod tests {
         ] {
             let predictions: Predictions = toml::from_str(&format!("{question}\n{rest}")).unwrap();
             assert!(predictions.check(manifest).unwrap_err().contains(error), "{rest}");
+        }
+    }
+
+    #[test]
+    fn every_design_that_is_not_assessed_has_a_short_version() {
+        for design in designs() {
+            let has_one = ShortVersion::of(design).is_some();
+            assert_eq!(has_one, !design.predictions.assessed, "{}", design.manifest.slug);
+        }
+    }
+
+    #[test]
+    fn a_short_version_needs_a_question_whose_result_shows_at_once() {
+        let manifest = &designs()[0].manifest;
+        let [id, other] = [0, 1].map(|i| &manifest.questions[i].id);
+        let waiting = format!("[questions.{id}]\nexplanation = ''\nneeds = []\nwaits-for = ['{other}']");
+        for (text, error) in [
+            ("short-version = 'x'".to_owned(), "no such question"),
+            (format!("short-version = '{id}'\n{waiting}"), "without `waits-for`"),
+            (format!("short-version = '{id}'\nassessed = true"), "assessed"),
+        ] {
+            let predictions: Predictions = toml::from_str(&text).unwrap();
+            assert!(predictions.check(manifest).unwrap_err().contains(error), "{text}");
         }
     }
 

@@ -204,7 +204,7 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
         .collect();
     let (mut rows, mut list) = (String::new(), String::new());
     for d in designs {
-        let (title, minutes) = (title(cx, page, d), d.manifest.self_study_minutes);
+        let (title, minutes) = (title(cx, page, d, ""), d.manifest.self_study_minutes);
         let data = progress_attributes(d);
         let dots: String = blocks
             .iter()
@@ -231,7 +231,7 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
         "<div class=\"table-wrapper map-wrapper\"><table class=\"map\"><caption>Designs and the building blocks they use</caption>\
          <thead><tr><th scope=\"col\">Design</th><th scope=\"col\" class=\"minutes\">Minutes</th>{heads}</tr></thead>\
          <tbody>{rows}</tbody></table></div><ul class=\"map-list\">{list}</ul>\
-         <p class=\"map-note\">Times are for self-study and include the exercise.</p>"
+         <p class=\"map-note\">Times are for studying a whole design on your own.</p>"
     )
 }
 
@@ -253,10 +253,10 @@ fn steps_of(d: &Entry) -> Vec<&'static str> {
 pub(super) const PROGRESS: &str = "<div class=\"kept needs-script\"></div>";
 
 /// A design's title, linked to its page if it has one.
-pub(super) fn title(cx: &Cx<'_>, page: &Page, d: &Entry) -> String {
+pub(super) fn title(cx: &Cx<'_>, page: &Page, d: &Entry, query: &str) -> String {
     let text = format!("<b>{}</b> {}", d.number(), escape(&d.manifest.title));
     match cx.site.page(&format!("designs/{}/README.md", d.manifest.folder())) {
-        Some(target) => format!("<a href=\"{}\">{text}</a>", page.href(target)),
+        Some(target) => format!("<a href=\"{}{query}\">{text}</a>", page.href(target)),
         None => text,
     }
 }

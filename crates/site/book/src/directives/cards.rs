@@ -2,6 +2,7 @@
 
 use super::{Cx, Page, blocks};
 use crate::content::catalogue::Entry;
+use crate::content::short_version::ShortVersion;
 use crate::support::html::{escape, json_script, one_line};
 use crate::support::time::duration;
 
@@ -11,15 +12,23 @@ pub(super) fn cards(cx: &Cx<'_>, page: &Page) -> Result<String, String> {
     let items: String = designs.map(|design| card(cx, page, design)).collect::<Result<_, _>>()?;
     Ok(format!(
         "<ol class=\"design-cards\">{items}</ol>\
-         <p class=\"map-note\">Times are for self-study, including the exercise.</p>"
+         <p class=\"map-note\">A short version has one prediction and one fix. Every brief also leads to the whole design.</p>"
     ))
 }
 
 fn card(cx: &Cx<'_>, page: &Page, design: &Entry) -> Result<String, String> {
-    let heading = format!("<h3>{}</h3>", blocks::title(cx, page, design));
-    let time = duration(design.manifest.self_study_minutes);
+    let whole = duration(design.manifest.self_study_minutes);
+    let (query, time, attribute) = match ShortVersion::of(design) {
+        Some(short) => (
+            "?short",
+            format!("Short: {}", duration(short.minutes())),
+            format!(" data-whole-time=\"{whole}\""),
+        ),
+        None => ("", whole, String::new()),
+    };
+    let heading = format!("<h3>{}</h3>", blocks::title(cx, page, design, query));
     Ok(format!(
-        "<li {}>{}</li>",
+        "<li {}{attribute}>{}</li>",
         blocks::progress_attributes(design),
         contents(cx, design, None, &heading, cx.catalogue.question(design), &time)?
     ))

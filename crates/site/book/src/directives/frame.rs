@@ -1,11 +1,14 @@
 //! Adds each page's header and footer: kicker, tabs, spoiler gate, sources, date and navigation links.
 
 use super::site::Tab;
-use super::{Cx, Page, drills, essay, essay_ending, reviews};
+use super::{Cx, Page, brief_end, drills, essay, essay_ending, reviews};
+use crate::content::catalogue::Entry;
 use crate::content::predictions::ASSESSED;
+use crate::content::short_version::ShortVersion;
 use crate::content::sources::Sources;
 use crate::support::finding::Finding;
 use crate::support::html::escape;
+use crate::support::time::duration;
 use crate::support::{markdown, reading_time};
 
 /// Wraps an expanded page in its header and footer.
@@ -54,7 +57,7 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
         let time = if is_essay {
             format!("{} min read", reading_time::minutes(text))
         } else {
-            format!("{} min of self-study", design.manifest.self_study_minutes)
+            study_time(design)
         };
         out.push_str(&kicker(cx, page, design, time));
         out.push_str("\n\n");
@@ -73,7 +76,7 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
         ));
     }
     if *tab != Tab::Facilitate {
-        out.push_str(&tabs(cx, page, folder, *tab));
+        out.push_str(&tabs(cx, page, design, *tab));
         out.push_str("\n\n");
     }
     let number = design.number();
@@ -108,7 +111,7 @@ pub(super) fn frame(cx: &Cx<'_>, page: &Page, text: &str) -> Result<String, Find
             out.push_str(&body[..at]);
             match &ending {
                 Some(ending) => out.push_str(ending),
-                None => out.extend([given_note(&body[..at]), &brief_end(cx, page, folder, &number)]),
+                None => out.extend([given_note(&body[..at]), &brief_end::render(cx, page, design)]),
             }
             out.push_str(&markdown::line_mark(body_line + body[..at].matches('\n').count()));
             out.push_str(body[at..].trim_end());
@@ -149,21 +152,20 @@ fn dossier(body: &str) -> Option<usize> {
     markdown::section(body, "the-dossier").map(|(at, _)| at)
 }
 
-/// Sends the reader on to the worksheet, and says that the dossier can wait.
-fn brief_end(cx: &Cx<'_>, page: &Page, folder: &str, number: &str) -> String {
-    let evaluate = cx.site.page(&format!("designs/{folder}/evaluate.md"));
-    let button = evaluate.map_or_else(String::new, |evaluate| {
-        let href = page.href(evaluate);
-        format!("<a class=\"btn\" href=\"{href}#worksheet-{number}\">Make your first prediction</a> ")
-    });
-    format!(
-        "<p class=\"brief-end\">{button}<span>The <a href=\"#the-dossier\">dossier</a> below is optional. \
-         It has the details, the sources and the full list of assumptions.</span></p>\n\n"
-    )
+/// How long the design takes. In its short version, the styles show that time instead.
+fn study_time(design: &Entry) -> String {
+    let whole = format!("{} min of self-study", design.manifest.self_study_minutes);
+    match ShortVersion::of(design) {
+        Some(short) => format!(
+            "<span class=\"in-whole\">{whole}</span><span class=\"in-short\" hidden>Short version, about {}</span>",
+            duration(short.minutes())
+        ),
+        None => whole,
+    }
 }
 
 /// `Design 02 · 110 min of self-study · Queues and tails, …`.
-fn kicker(cx: &Cx<'_>, page: &Page, design: &crate::content::catalogue::Entry, time: String) -> String {
+fn kicker(cx: &Cx<'_>, page: &Page, design: &Entry, time: String) -> String {
     let m = &design.manifest;
     let mut parts = vec![format!("<b>Design {}</b>", design.number()), time];
     if !m.primers.is_empty() {
@@ -173,7 +175,9 @@ fn kicker(cx: &Cx<'_>, page: &Page, design: &crate::content::catalogue::Entry, t
     format!("<p class=\"kicker\">{}</p>", parts.join(" · "))
 }
 
-fn tabs(cx: &Cx<'_>, page: &Page, folder: &str, current: Tab) -> String {
+/// The links between a design's pages. Their attributes describe its short version to the scripts.
+fn tabs(cx: &Cx<'_>, page: &Page, design: &Entry, current: Tab) -> String {
+    let (folder, number) = (design.manifest.folder(), design.number());
     let items: String = Tab::SHOWN
         .iter()
         .filter_map(|tab| {
@@ -186,8 +190,15 @@ fn tabs(cx: &Cx<'_>, page: &Page, folder: &str, current: Tab) -> String {
             ))
         })
         .collect();
-    let number = folder.split('-').next().unwrap_or(folder);
-    format!("<nav class=\"tabs\" aria-label=\"Pages of design {number}\"><ul>{items}</ul></nav>")
+    let short = ShortVersion::of(design).map_or_else(String::new, |short| {
+        format!(
+            " data-short-question=\"{}\" data-short-step=\"{}\" data-short-without-code=\"{}\"",
+            escape(&short.question.id),
+            short.step.kind.word(),
+            short.without_code.unwrap_or_default()
+        )
+    });
+    format!("<nav class=\"tabs\" aria-label=\"Pages of design {number}\"{short}><ul>{items}</ul></nav>")
 }
 
 /// Renders the footer: sources, the end of any gate, the date and navigation links.
@@ -243,8 +254,11 @@ fn path(cx: &Cx<'_>, page: &Page) -> String {
         } else {
             ""
         };
+        // Someone who goes from one design to the next is taking the whole course.
+        let is_next_brief = here.design.is_some() && rel == "next" && matches!(target.design, Some((_, Tab::Read)));
+        let query = if is_next_brief { "?whole" } else { "" };
         format!(
-            "<a rel=\"{rel}\" href=\"{}\"><span class=\"way\">{way}</span> <span class=\"where\">{}{warning}</span></a>",
+            "<a rel=\"{rel}\" href=\"{}{query}\"><span class=\"way\">{way}</span> <span class=\"where\">{}{warning}</span></a>",
             page.href(target),
             escape(&where_to)
         )

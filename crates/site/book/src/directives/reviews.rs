@@ -236,7 +236,7 @@ impl Renderer<'_> {
     fn designs(&self) -> Result<String, String> {
         let mut links = Vec::new();
         for number in &self.review.key.designs {
-            links.push(blocks::title(self.cx, self.page, self.cx.catalogue.design(number)?));
+            links.push(blocks::title(self.cx, self.page, self.cx.catalogue.design(number)?, ""));
         }
         Ok(links.join(", "))
     }

@@ -155,7 +155,7 @@ fn question(cx: &Cx<'_>, page: &mut Page, design: &Entry, q: &Question, number: 
     let scale = serde_json::to_value(q.scale).map_err(|e| e.to_string())?;
     Ok(format!(
         "<fieldset class=\"question\" data-question=\"{id}\" data-unit=\"{}\" data-scale=\"{}\" data-fact=\"{design}.{}\">\
-         <legend>{number}. {}</legend><ul class=\"question-notes\">{notes}</ul><p class=\"interval\">{}</p>\
+         <legend><span class=\"in-whole\">{number}. </span>{}</legend><ul class=\"question-notes\">{notes}</ul><p class=\"interval\">{}</p>\
          <label class=\"reason\">Reason (optional) <textarea name=\"answers.{id}.reason\" rows=\"2\"></textarea>{lines}</label></fieldset>",
         escape(&q.unit),
         scale.as_str().unwrap_or("ratio"),

@@ -10,6 +10,7 @@ const PROJECTION: &[&str] = &["bundles/projection", "css/projection"];
 
 /// Each marker in a page's HTML, and the files that it needs. Unlisted files are always kept.
 const ONLY_WITH: &[(&str, &[&str])] = &[
+    (" data-short-question=", &["css/short-version"]),
     ("<design-worksheet", &["bundles/evaluate"]),
     ("class=\"worksheet-results", &["css/evaluate"]),
     ("class=\"step-facts\"", &["bundles/workspace", "css/workspace"]),

@@ -1,8 +1,9 @@
-//! Generates the end of each exercise's README, which is its brief, and the list of designs in `exercises/README.md`.
+//! Generates the short version that opens each exercise's README, the brief that ends it, and the list of designs in `exercises/README.md`.
 
 use super::{Plan, read_text};
 use crate::content::catalogue::{Catalogue, Entry};
 use crate::content::predictions;
+use crate::content::short_version::ShortVersion;
 use crate::directives::plain;
 use crate::simulation::simulator::Simulator;
 use crate::support::finding::{Finding, Findings};
@@ -14,6 +15,8 @@ use std::path::{Path, PathBuf};
 
 /// Separates what the author wrote from what is generated.
 const MARKER: &str = "<!-- `cargo book sync` generates the rest of this file from the book's sources. -->";
+/// Ends the generated short version.
+const ROUTE_MARKER: &str = "<!-- `cargo book sync` generates the text above from the book's sources. -->";
 const WIDTH: usize = 100;
 
 pub(super) fn plan(
@@ -29,18 +32,28 @@ pub(super) fn plan(
         let Some(page) = read_text(root, &file)? else {
             continue;
         };
-        match brief(catalogue, simulator, design, &file, &page) {
-            Ok(text) => update(root, &format!("exercises/{folder}/README.md"), &text, plan)?,
+        let parts = short_version(catalogue, simulator, design)
+            .and_then(|route| Ok((route, brief(catalogue, simulator, design, &file, &page)?)));
+        match parts {
+            Ok((route, end)) => update(root, &format!("exercises/{folder}/README.md"), &route, &end, plan)?,
             Err(error) => errors.push(error),
         }
     }
-    update(root, "exercises/README.md", &index(catalogue), plan)
+    update(root, "exercises/README.md", "", &index(catalogue), plan)
 }
 
-fn update(root: &Path, file: &str, generated: &str, plan: &mut Plan) -> Result<()> {
+/// Puts `route`, unless it is empty, below the file's title, and `generated` after the author's text.
+fn update(root: &Path, file: &str, route: &str, generated: &str, plan: &mut Plan) -> Result<()> {
     if let Some(old) = read_text(root, Path::new(file))? {
         let opening = old.split_once(MARKER).map_or(&*old, |(opening, _)| opening);
-        let new = format!("{}\n\n{MARKER}\n\n{generated}", opening.trim_end());
+        let (title, rest) = opening.split_once('\n').unwrap_or((opening, ""));
+        let own = rest.split_once(ROUTE_MARKER).map_or(rest, |(_, own)| own).trim();
+        let parts = [title.trim_end(), route, own, MARKER, generated];
+        let new = parts
+            .into_iter()
+            .filter(|part| !part.is_empty())
+            .collect::<Vec<_>>()
+            .join("\n\n");
         if new != old {
             plan.updates.push((file.into(), new));
         }
@@ -48,17 +61,57 @@ fn update(root: &Path, file: &str, generated: &str, plan: &mut Plan) -> Result<(
     Ok(())
 }
 
+/// The short version for someone in a terminal, followed by a heading for the author's text.
+fn short_version(catalogue: &Catalogue, simulator: &Simulator, design: &Entry) -> Result<String, Finding> {
+    let Some(short) = ShortVersion::of(design) else {
+        return Ok(String::new());
+    };
+    let (manifest, number) = (&design.manifest, design.number());
+    let question = plain::expand(catalogue, simulator, &short.question.text)
+        .map_err(|(_, error)| Finding::of(design.file.clone().unwrap_or_default(), error))?;
+    let mut notes = String::new();
+    for note in design.predictions.notes(&short.question.id) {
+        notes += &format!("   - {}\n", expand_note(catalogue, simulator, design, note)?);
+    }
+    let step = manifest.step_name(short.step.kind).unwrap_or_default();
+    Ok(wrap_all(&format!(
+        "## The short version\n\n\
+         This takes about {time}, and gives away the worksheet's other predictions.\n\n\
+         1. Read the [brief](#brief).\n\
+         2. Write down a range that you are 90% sure of. {question}\n{notes}\
+         3. Run this to see the system fail. Then edit `src/{step}.rs`, which starts with your task, until it passes and \
+         shows what your answer costs.\n\n\
+         \x20  ```console\n   cargo test -p {slug} --test {step}\n   ```\n\n\
+         4. Take a side in the debate, with `cargo learn discuss {number} --anyway`.\n\
+         5. Read the essay, with `cargo learn debrief {number} --anyway`. To check your range, add `--answers`. If a course \
+         grades your worksheet, commit it first: your report says whether you saw the results beforehand.\n\n\
+         ## The whole design\n\n",
+        time = duration(short.minutes()),
+        slug = manifest.slug,
+    )) + ROUTE_MARKER)
+}
+
+fn expand_note(catalogue: &Catalogue, simulator: &Simulator, design: &Entry, note: &str) -> Result<String, Finding> {
+    let text = plain::expand(catalogue, simulator, note).map_err(|(_, error)| {
+        let manifest_file = design.file.clone().unwrap_or_default();
+        Finding::of(manifest_file.with_file_name(predictions::FILE), error)
+    })?;
+    Ok(text.trim().to_owned())
+}
+
 fn index(catalogue: &Catalogue) -> String {
-    let mut text = String::from("| Design | Package | Steps | Time |\n|---|---|---|--:|\n");
-    for Entry { manifest, .. } in &catalogue.designs {
+    let mut text = String::from("| Design | Package | Steps | Short version | Whole design |\n|---|---|---|--:|--:|\n");
+    for design in &catalogue.designs {
+        let manifest = &design.manifest;
         let steps: Vec<_> = manifest.steps.iter().map(|step| step.kind.word()).collect();
         text += &format!(
-            "| [{:02} {}]({}/README.md) | `{}` | {} | {} |\n",
+            "| [{:02} {}]({}/README.md) | `{}` | {} | {} | {} |\n",
             manifest.number,
             manifest.title,
             manifest.folder(),
             manifest.slug,
             steps.join(", "),
+            ShortVersion::of(design).map_or_else(|| "–".into(), |short| duration(short.minutes())),
             duration(manifest.self_study_minutes)
         );
     }
@@ -95,11 +148,7 @@ fn brief(
             text += &format!("\nQuestion {number}, `{}`:\n\n", question.id);
         }
         for note in notes {
-            let note = plain::expand(catalogue, simulator, note).map_err(|(_, error)| {
-                let manifest_file = design.file.clone().unwrap_or_default();
-                Finding::of(manifest_file.with_file_name(predictions::FILE), error)
-            })?;
-            text += &format!("- {}\n", note.trim());
+            text += &format!("- {}\n", expand_note(catalogue, simulator, design, note)?);
         }
     }
     if let Some(step) = manifest.steps.iter().find(|step| step.claim.is_some()) {
@@ -112,23 +161,27 @@ fn brief(
             step.kind.word()
         );
     }
+    Ok(wrap_all(&text))
+}
+
+fn wrap_all(text: &str) -> String {
     // No-break spaces have done their job once the lines are wrapped, and editors flag them.
-    Ok(text
-        .lines()
-        .map(wrap)
-        .collect::<String>()
-        .replace(['\u{202f}', '\u{a0}'], " "))
+    let wrapped: String = text.lines().map(wrap).collect();
+    wrapped.replace(['\u{202f}', '\u{a0}'], " ")
 }
 
 /// Wraps a paragraph or a list item, unless a break would change its meaning.
 fn wrap(line: &str) -> String {
-    let indent = list_marker(line).map_or(0, |marker| marker.len() + 1);
-    let lines = cli_support::term::wrap(line, WIDTH - indent);
+    let text = line.trim_start();
+    let margin = line.len() - text.len();
+    let marker = list_marker(text);
+    let indent = margin + marker.map_or(0, |marker| marker.len() + 1);
+    let lines = cli_support::term::wrap(text, WIDTH - indent);
     let starts_block = |line: &String| list_marker(line).is_some() || line.starts_with(['#', '>', '|']);
-    if line.starts_with(['|', '#', ' ']) || lines.iter().skip(1).any(starts_block) {
+    if line.starts_with(['|', '#']) || (margin > 0 && marker.is_none()) || lines.iter().skip(1).any(starts_block) {
         return format!("{line}\n");
     }
-    lines.join(&format!("\n{:indent$}", "")) + "\n"
+    format!("{:margin$}{}\n", "", lines.join(&format!("\n{:indent$}", "")))
 }
 
 fn list_marker(line: &str) -> Option<&str> {

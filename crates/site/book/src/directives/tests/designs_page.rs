@@ -117,7 +117,7 @@ fn a_brief_says_that_the_dossier_can_wait() {
     let text = "# R\n\n## The brief\n\nOne.\n\n## The dossier\n\nTwo.\n\n{{givens 02}}\n";
     let out = book(&[(README, text)]).unwrap();
     let (end, dossier) = (
-        out.find("<p class=\"brief-end\">").unwrap(),
+        out.find("<div class=\"brief-end\">").unwrap(),
         out.find("\n## The dossier\n").unwrap(),
     );
     assert!(out.find("One.").unwrap() < end && end < dossier, "{out}");
