@@ -31,8 +31,7 @@ export const explainMisses = page => page.evaluate(() => {
   const body = document.querySelector('.guide-body');
   for (let clicks = 0; !body.textContent.includes('You have solved step 1'); clicks++) {
     if (clicks > 50) throw new Error(`step 1 cannot be solved: ${body.textContent}`);
-    const options = [...body.querySelectorAll('[type=radio]')];
-    options[options.findIndex(option => option.checked) + 1]?.click();
-    body.querySelector('.btn').click();
+    const options = [...body.querySelectorAll('.answer-option')];
+    (options[options.findIndex(option => option.ariaPressed === 'true') + 1] ?? body.querySelector('.btn')).click();
   }
 });

@@ -15,11 +15,11 @@ const BACKLOG = 'designs/06-backlogged-pipeline/index.html';
 function placeAfter(...visits) {
   store.clear();
   store.set('dsr.path', 'on-call');
-  visits.forEach(Paths.recordVisit);
+  for (const address of visits) Paths.recordVisit(address);
   return Paths.current()?.stop.address;
 }
 
-const [HOUR, ON_CALL] = Paths.ALL;
+const [HOUR, ON_CALL] = Paths.LISTED;
 
 beforeEach(store.clear);
 
@@ -36,13 +36,13 @@ test('looking back, ahead or elsewhere keeps the place', () => {
 });
 
 test('every learner’s path starts at design 04', () => {
-  for (const path of Paths.ALL.filter(({ id }) => id !== 'teaching'))
+  for (const path of Paths.LISTED.filter(({ id }) => id !== 'teaching'))
     assert.equal(Paths.stopsOf(path)[0].address, retries('index'), path.id);
 });
 
 test('a place saved by release 0.14.0 keeps its next step', () => {
   store.set('dsr.path', 'interview method.html');
-  assert.equal(Paths.current()?.next?.address, 'designs/01-photo-store/index.html');
+  assert.equal(Paths.current('method.html')?.next[0].address, 'designs/01-photo-store/index.html');
 });
 
 test('a path that is left keeps its place, even one saved by release 0.16.0', () => {
@@ -56,6 +56,60 @@ test('a path that is left keeps its place, even one saved by release 0.16.0', ()
   assert.equal(Paths.placeOn(HOUR)?.address, retries('discuss'));
 });
 
+test('every place that release 0.17.0 could store opens the same page', () => {
+  const pagesOf = (/** @type {string} */ folder) =>
+    ['index', 'evaluate', 'exercise', 'discuss', 'debrief'].map(tab => `designs/${folder}/${tab}.html`);
+  const hour = ['index', 'evaluate', 'discuss', 'debrief'].map(retries);
+  const released = {
+    hour,
+    'on-call': [
+      ...['04-retry-storm', '06-backlogged-pipeline', '08-coast-to-coast-failover', '15-data-rollout'].flatMap(pagesOf),
+      'drills/01.html',
+    ],
+    interview: [
+      ...hour,
+      'method.html',
+      ...['01-photo-store', '07-quorum-store', '17-capstone'].flatMap(pagesOf),
+      'drills/02.html',
+    ],
+    teaching: ['day', 'room', 'variants'].map(name => `instructor/${name}.html`),
+  };
+  for (const [id, places] of Object.entries(released))
+    for (const place of places) {
+      store.set('dsr.path', `${id} ${place}`);
+      assert.equal(Paths.current()?.stop.href.split('?')[0], place, id);
+    }
+});
+
+test('a short version replaces the active path only once the reader goes past its brief', () => {
+  const folder = '05-look-aside-cache';
+  const [brief, predict] = ['index', 'evaluate'].map(tab => `designs/${folder}/${tab}.html`);
+  store.set('dsr.path', `on-call ${BACKLOG}`);
+  Paths.recordVisit(brief, folder);
+  assert.equal(Paths.current(brief, folder)?.id, 'short-05');
+  assert.equal(store.get('dsr.path'), `on-call ${BACKLOG}`);
+  Paths.recordVisit(predict, folder);
+  assert.equal(store.get('dsr.path'), `short-05 ${predict}`);
+  assert.equal(Paths.placeOn(ON_CALL)?.address, BACKLOG);
+});
+
+test('a short version on the active path moves the reader along that path', () => {
+  const folder = '15-data-rollout';
+  placeAfter(BACKLOG);
+  Paths.recordVisit(`designs/${folder}/index.html`, folder);
+  assert.equal(store.get('dsr.path'), `on-call ${BACKLOG}`);
+  Paths.recordVisit(`designs/${folder}/evaluate.html`, folder);
+  assert.equal(store.get('dsr.path'), `on-call designs/${folder}/evaluate.html`);
+});
+
+test('the place at a fix is whichever way of doing it the reader opened last', () => {
+  const [code, goal] = [retries('exercise'), `${retries('evaluate')}?short=no-code`];
+  for (const address of [goal, code, goal]) {
+    Paths.recordVisit(address, '04-retry-storm');
+    assert.deepEqual([Paths.current()?.stop.address, Paths.current()?.stop.place], [address, 'step 3 of 5']);
+  }
+});
+
 test('a reader can move back along a path', () => {
   placeAfter(BACKLOG);
   Paths.moveTo('on-call', retries('discuss'));
@@ -67,7 +121,7 @@ test('a finished path starts again from the top, and stays finished', () => {
   Paths.finish('hour');
   assert.deepEqual([Paths.current(), Paths.placeOn(HOUR)], [undefined, undefined]);
   Paths.moveTo('hour', retries('index'));
-  assert.deepEqual(Paths.ALL.filter(Paths.isFinished), [HOUR]);
+  assert.deepEqual(Paths.LISTED.filter(Paths.isFinished), [HOUR]);
 });
 
 test('an import keeps the further place on each path, in either direction', async () => {
@@ -85,8 +139,8 @@ test('an import keeps the further place on each path, in either direction', asyn
     }
 });
 
-test('every path ends with three lessons, and tasks that are not on it', () => {
-  for (const path of Paths.ALL) {
+test('every longer path ends with three lessons, and tasks that are not on it', () => {
+  for (const path of Paths.LISTED.filter(({ folder }) => !folder)) {
     const { lessons, next } = ENDINGS[path.id];
     assert.equal(lessons.length, 3);
     for (const page of next) {

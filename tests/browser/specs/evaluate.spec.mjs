@@ -57,7 +57,6 @@ test('a rounded result is a hit, and zero is a prediction that survives a reload
   await expect(outcome).toContainText('Miss. That is above your interval of 0 to 5');
   await expect(page.locator('.number-line i')).toHaveCSS('left', '0px');
   await page.locator('.guide-body [value=all_tries_of_all]').press('Space');
-  await learner.press('Check explanation');
   await learner.press('Next');
   await predict(learner, '25', '25');
   await expect(outcome).toContainText(/25\sretries.*Hit.*rounded from 24\.9/);
@@ -68,7 +67,7 @@ test('a rounded result is a hit, and zero is a prediction that survives a reload
 test('a reader goes from the brief to the score, which solves step 1', async ({ learner, page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(`designs/${RETRIES}/index.html`);
-  await learner.press('Make your first prediction', 'link');
+  await learner.press('Start the whole design', 'link');
   for (const part of ['.question.current', '.guide-body .btn', '.guide-diagram'])
     await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
   await expect(page.locator('.question:visible')).toHaveCount(1);
@@ -88,11 +87,9 @@ test('a reader goes from the brief to the score, which solves step 1', async ({ 
   await expect(page.locator('.guide-picture')).not.toContainText('no retries');
   await expect(body).not.toContainText('× 4');
   await body.locator('[value=users_leave]').press('Space');
-  await learner.press('Check explanation');
   await expect(body).toContainText('Not that one. In this workload');
   await learner.expectAccessible();
   await body.locator('[value=all_tries_of_all]').press('Space');
-  await learner.press('Check explanation');
   await expect(body).toContainText('× 4');
   await expect(page.locator('.lab-locked')).toBeVisible();
 
@@ -252,8 +249,7 @@ test('only wrong explanations and the pass count as attempts', async ({ learner,
   for (const [index, { id }] of dataOf(RETRIES).questions.entries()) {
     const right = `[value=${results[id].right}]`;
     for (const choice of index ? [right] : [`:not(${right})`, right]) {
-      await page.locator(`.guide-body input${choice}`).first().press('Space');
-      await learner.press('Check explanation');
+      await page.locator(`.guide-body .answer-option${choice}`).first().press('Space');
     }
     await learner.press('Next');
   }

@@ -40,9 +40,9 @@ for (const [place, entries] of Object.entries(PLACES)) {
 test('a path whose saved stop is missing starts again, or continues from the open page', async ({ page }) => {
   await page.addInitScript(storeOnce({ 'dsr.path': 'hour removed.html#removed' }));
   await page.goto('index.html');
-  await expect(page.locator('.resume .btn')).toHaveAttribute('href', BRIEF);
+  await expect(page.locator('.resume .btn')).toHaveAttribute('href', `${BRIEF}?short`);
   await page.goto(BRIEF.replace('index', 'discuss'));
-  await expect(page.locator('.path-bar')).toContainText('One-hour path, step 3 of 4');
+  await expect(page.locator('.path-bar')).toContainText('Short version of 04, step 4 of 5');
 });
 
 test('a link to a missing heading opens the top of its page', async ({ page }) => {

@@ -4,71 +4,61 @@ import { pathToFileURL } from 'node:url';
 import { BOOK } from '../book.mjs';
 import { withModules } from '../modules/index.mjs';
 import { expect, test } from '../test.mjs';
-import { explainMisses } from '../widgets.mjs';
 
-test('the one-hour path leads through predictions, a goal and a debate to the debrief', async ({ learner, page }) => {
+test('“Solve a design” leads through a prediction, a goal and a debate to the essay', async ({ learner, page }) => {
   const bar = page.locator('.path-bar');
   await page.goto('index.html');
   await learner.press('Solve a design', 'link');
-  await expect(bar).toContainText('One-hour path, step 1 of 4');
-  await expect(page.locator('.kicker')).toContainText('About 5 min');
-  await learner.press('Make your first prediction', 'link');
+  await expect(bar).toContainText('Short version of 04, step 1 of 5');
+  await expect(page.locator('.kicker').getByText('about 40 min')).toBeVisible();
+  await learner.press('Make one prediction', 'link');
+  await page.locator('.question.current input').nth(0).fill('900');
+  await page.locator('.question.current input').nth(1).fill('1000');
+  await learner.press('Commit and see the result');
+  await bar.getByText('Next: Fix it without code').click();
   await expect(bar).toContainText('Skip to: Take a side');
-  for (let question = 1; question <= 6; question++) {
-    await page.getByRole('button', { name: `Question ${question},` }).click();
-    await page.locator('.question.current input').nth(0).fill('20');
-    await page.locator('.question.current input').nth(1).fill('50');
-    await learner.press(/^Commit and/);
-  }
-  await explainMisses(page);
-  await learner.press('Give your verdict');
-  await page.locator('[name="verdict.decision"]').fill('Retry once, unless the load doubles.');
-  await learner.press('Compare with ours');
-  await learner.press('Open the lab', 'link');
-  await expect(bar).toContainText('Skip to: Take a side');
+  await expect(bar.getByRole('link', { name: 'Use Rust' })).toHaveAttribute('href', /exercise\.html\?short$/);
+  await expect(page.locator('.goal-status')).toContainText('targets met');
   for (const [name, stop] of Object.entries({ 'Retry budget': '1', 'Initial backoff': '5', 'Queue size': '1' }))
     await page.getByRole('slider', { name, exact: true }).fill(stop);
-  await expect(page.locator('.lab-frame + .path-next')).toContainText('Next: Take a side');
-  await bar.getByText('Next: Take a side').click();
-  await expect(bar).toContainText('step 3 of 4');
-  await expect(bar).toContainText('Skip to: Read the debrief');
+  await expect(page.locator('.goal-status')).toContainText('The cost is');
+  await page.locator('.path-next').getByText('Next: Take a side').click();
+  await expect(bar).toContainText('step 4 of 5');
+  await expect(bar).toContainText('Skip to: Read the essay');
   await page.goto('designs/04-retry-storm/index.html');
   await learner.press('Back to: Take a side in the debate', 'link');
   await expect(page.locator('.debate h2')).toBeInViewport();
   for (const round of [0, 1]) await page.locator('.vote').nth(round).getByRole('button').first().click();
   await learner.expectAccessible();
-  await page.locator('.debate + .path-next a').click();
+  await page.locator('.path-next a').click();
   await page.locator('.gate[open] .path-next a').click();
   const ending = page.locator('.path-ending');
-  await expect(ending.locator('h1')).toHaveText('You have finished the one-hour path');
-  await expect(ending.locator('ul li')).toHaveText([
-    /6 predictions.*held 2 of/,
+  const title = /^You have finished the short version of 04 Retries/;
+  await expect(ending.locator('h1')).toHaveText(title);
+  await expect(ending.locator('ul').first().locator('li')).toHaveText([
+    /1 prediction.*held/,
     /1 lab goal/,
     /1 debate/,
-    /1 debrief/,
-    /your verdict/,
+    /1 essay/,
   ]);
-  await expect(ending.locator('ol li:visible')).toHaveCount(3);
-  await expect(ending.locator('.btn')).toHaveAttribute('href', 'drills/01.html');
   await learner.expectAccessible();
   expect(String(await learner.download('Export answers'))).toContain('04-retry-storm/debate.toml');
   await learner.press('See all your progress', 'link');
   const progress = page.locator('.reader-progress');
-  await expect(progress).toContainText(/1 predicted, 1 fixed in the lab, 1 debated.*04, question 1/s);
+  await expect(progress).toContainText('1 finished in the short version, 1 fixed in the lab, 1 debated');
   await expect(progress).not.toContainText(/overconfident|\w_\w|solved/);
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
-  await expect(page.locator('.design-cards [data-design="04"] .so-far')).toContainText('4 of 5 pages read');
 
   const card = page.locator('[data-path=hour]');
   await page.goto('paths.html');
   await expect(card.locator('.path-status')).toHaveText('You have finished this path.');
   await learner.expectAccessible();
   await learner.press('Finished: see your summary', 'link');
-  await expect(ending.locator('h1')).toHaveText('You have finished the one-hour path');
+  await expect(ending.locator('h1')).toHaveText(title);
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
   await page.goto('paths.html');
   await learner.press('Start again', 'link');
-  await expect(bar).toContainText('step 1 of 4');
+  await expect(bar).toContainText('step 1 of 5');
 });
 
 test('each path keeps its place, and its card shows it', async ({ learner, page }) => {
@@ -80,17 +70,17 @@ test('each path keeps its place, and its card shows it', async ({ learner, page 
   await page.goto('designs/06-backlogged-pipeline/debrief.html?gate');
   await learner.press('Continue from here');
   await page.goto('paths.html');
-  await learner.press('Commit your predictions', 'link');
-  await expect(bar).toContainText('One-hour path, step 2 of 4');
-  await learner.press('Leave path');
+  await learner.press('Make one prediction', 'link');
+  await expect(bar).toContainText('Short version of 04, step 2 of 5');
+  await learner.press('Whole design', 'link');
   await page.goto('paths.html');
-  await expect(page.locator('.path-status')).toHaveText(['You are on step 2 of 4.', 'You are on step 2 of 5.']);
-  await expect(page.locator('.paths [aria-current=step]')).toHaveText([/^Commit your/, /^06 /]);
+  await expect(page.locator('.path-status')).toHaveText(['You are on step 2 of 5.', 'You are on step 2 of 5.']);
+  await expect(page.locator('.paths [aria-current=step]')).toHaveText([/^Make one/, /^06 /]);
   await expect(page.locator('.paths .btn')).toHaveText([/^Continue/, /^Continue/, /^Start/, /^Start/]);
   await learner.expectAccessible();
   await learner.press('Continue the on-call path', 'link');
   // The reader skipped this design's predictions, so its debrief stays shut.
-  await expect(page).toHaveURL(/06-backlogged-pipeline\/debrief.html\?gate$/);
+  await expect(page).toHaveURL(/06-backlogged-pipeline\/debrief.html\?gate&short$/);
   await expect(bar).toContainText('On-call path, step 2 of 5');
 });
 
@@ -104,7 +94,7 @@ test('a brief is read without its dossier, on a path or not', async ({ learner, 
   await page.goto('index.html');
   await learner.press('Solve a design', 'link');
   await page.locator('.path-bar .btn').click();
-  await expect(page.locator('.path-bar')).toContainText('step 2 of 4');
+  await expect(page.locator('.path-bar')).toContainText('step 2 of 5');
   expect(await read()).toEqual(briefs);
 });
 
@@ -112,12 +102,13 @@ test('a path matches its list, survives a detour and is left with one click, fro
   const book = `${pathToFileURL(BOOK)}/`;
   await page.goto(`${book}paths.html`);
   const problems = await withModules(page, ({ Paths }) => {
-    return Paths.ALL.flatMap(({ id, steps }) => {
-      const items = [...document.querySelectorAll(`[data-path=${id}] li`)];
-      const links = items.map(item => item.querySelector('a')?.getAttribute('href')?.split('#')[0]);
-      const pages = steps.map(stops => stops.map(({ href }) => href.split('#')[0]));
-      const matches = items.length === steps.length && links.every((link, i) => !link || link === pages[i][0]);
-      return matches ? pages.flat().filter(address => !Paths.nameOf(address)) : id;
+    return Paths.LISTED.flatMap(path => {
+      const items = [...document.querySelectorAll(`[data-path=${path.id}] li`)];
+      const links = items.map(item => item.querySelector('a')?.getAttribute('href'));
+      const matches =
+        items.length === path.steps.length && links.every((link, i) => !link || link === path.steps[i][0][0].href);
+      const pages = Paths.stopsOf(path).map(({ href }) => href.split('?')[0]);
+      return matches ? pages.filter(address => !Paths.nameOf(address)) : path.id;
     });
   });
   expect(problems).toEqual([]);

@@ -41,7 +41,7 @@ test('the next task is never one that is finished', async ({ learner, page }) =>
   await returnWith(page, { 'step.01.choose': { progress: {} } });
   await expect(task).toHaveText('Discuss the design');
   await returnWith(page, { read: { pages: [`designs/${PHOTOS}/debrief.html`], last }, path: 'hour' });
-  await expect(task).toHaveText('Read the brief');
+  await expect(task).toHaveText('04 Retries to a slow dependency');
   await learner.press('Leave path');
   await expect(task).toHaveText('02 Fan-out search');
   await learner.press('Show the warm-up');

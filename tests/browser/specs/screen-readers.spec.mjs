@@ -39,7 +39,6 @@ test('a worksheet names each result, and says only once that it is saved', async
   await page.keyboard.press('Enter');
   await expectFocusedGroup(page, /^Result: .*Miss\. That is above your interval/);
   await page.locator('.guide-body [value=all_tries_of_all]').press('Space');
-  await learner.press('Check explanation');
   await expectFocusedGroup(page, /You found the cause/);
   expect(await repeats()).toEqual([]);
 

@@ -23,7 +23,7 @@ for (const [place, entries] of Object.entries(SAVED)) {
     for (const field of ['decision', 'reverses_when', 'weakest'])
       await expect(page.locator(`[name="verdict.${field}"]`)).toHaveValue(`${field} at ${place}`);
     await page.goto(`${book}designs/04-retry-storm/discuss.html`);
-    await expect(page.locator('.path-bar')).toContainText('One-hour path, step 3 of 4');
+    await expect(page.locator('.path-bar')).toContainText('Short version of 04, step 4 of 5');
     await expect(page.locator('.vote textarea')).toHaveValue(`note at ${place}`);
     await learner.open(CALCULATE, book);
     await expect(learner.editor).toHaveText(`// draft at ${place}`);

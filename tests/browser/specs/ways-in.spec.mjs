@@ -97,14 +97,16 @@ test('the warm-up ends with a choice between reading essay 04 and solving it fir
   await page.locator('[name=attempts]').fill('1');
   await learner.press('Run again');
   await expect(page.getByRole('link', { name: 'Read essay 04' })).toHaveAttribute('href', /04-.*debrief.html$/);
-  await learner.press('Solve 04 first (1 hour)', 'link');
-  await expect(page.locator('.path-bar')).toContainText('One-hour path, step 1 of 4');
+  await learner.press('Solve 04 first (40 min)', 'link');
+  await expect(page.locator('.path-bar')).toContainText('Short version of 04, step 1 of 5');
+  await learner.press('Make one prediction', 'link');
+  await expect(page.locator('.path-bar')).toContainText('step 2 of 5');
   await page.goto('index.html');
   await expect(page.locator('.ways-in .btn:visible')).toHaveText(['Read an essay', 'Review your design', 'Teach']);
 
   const saved = 'on-call designs/06-backlogged-pipeline/index.html';
   await page.evaluate(place => dsr.store.set('dsr.path', place), saved);
-  await page.locator('.warm-up-next [data-path]').dispatchEvent('click');
+  await page.locator('.warm-up-next .quiet').dispatchEvent('click');
   await expect(page.locator('.path-bar')).toContainText('On-call path, step 2 of 5');
 
   await page.goto('paths.html');

@@ -3,7 +3,7 @@ import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
 import * as Paths from '../paths/paths.js';
 import { progress } from '../progress.js';
-import { shortVersion, shortView } from '../short-version/view.js';
+import { shortView } from '../short-version/view.js';
 import { spoilers } from '../worksheets/gates.js';
 
 function setUp() {
@@ -17,7 +17,7 @@ function setUp() {
     const solved = progress.listed('dsr.solved');
     if (spoilers.areUnlocked(design, notice.hasAttribute('data-assessed'))) solved.add(`${design}/predict`);
     // A path may lead past the coding steps and the drills, but predictions still come first.
-    const isOnPath = shortView || (!shortVersion && Paths.current(here)?.stop.address === here);
+    const isOnPath = shortView || Paths.current(here)?.stop.address === here;
     if (solved.has(`${design}/predict`) && isOnPath) store.set(key, '1');
     for (const item of notice.querySelectorAll('li')) if (solved.has(item.dataset.reveals ?? '')) item.remove();
     if (store.get(key) || !notice.querySelector('li')) notice.remove();

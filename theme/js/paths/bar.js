@@ -23,7 +23,7 @@ function nextLinks({ id, next }, opened) {
   const [verb, className] = Here.isUnfinished(opened) ? ['Skip to', 'btn quiet'] : ['Next', 'btn'];
   return [
     link(preferred.href, `${verb}: ${preferred.title}`, { className }),
-    ...others.map(({ href, title }) => link(href, `Or: ${title}`, { className: 'btn quiet' })),
+    ...others.map(({ href, title }) => link(href, title, { className: 'btn quiet' })),
   ];
 }
 
@@ -56,30 +56,39 @@ function update(change) {
 
 /** @param {ShownPath} path @param {Paths.Stop} opened */
 function markEnd(path, opened) {
-  // In a short version, the foot of the page is next to the work, and the bar already offers to skip it.
-  if (shortView && Here.isUnfinished(opened)) return;
-  const ending = (/** @type {string} */ note) =>
-    make('p', { className: 'path-next' }, ...nextLinks(path, opened), note);
-  document.querySelector('.reading-path')?.append(ending(''));
+  const ending = (note = '') => make('p', { className: 'path-next' }, ...nextLinks(path, opened), note);
   if (opened.kind === 'essay')
     document.querySelector('.essay-ending ~ h2')?.before(ending('The rest of this page is optional.'));
+  if (!shortView || opened.kind === 'essay') document.querySelector('.reading-path')?.append(ending());
+  // This is directly below the work, so it waits until that is done. The bar already offers to skip it.
+  else if (opened.kind !== 'brief' && !Here.isUnfinished(opened))
+    document.querySelector(':is(main, .not-in-print) > :is(.sources, .as-of)')?.before(ending());
+}
+
+/** The next stop, and any other way to do it or this one. @param {ShownPath} path @param {Paths.Stop} opened */
+function actions(path, opened) {
+  const otherWays = [...Here.available(path.alternatives, path.id), ...Here.available(path.next, path.id).slice(1)];
+  const links = otherWays
+    .filter(each => each !== opened)
+    .map(({ href, kind }) => link(href, kind === 'code' ? 'Use Rust' : 'Without code'));
+  return [...links, nextLinks(path, opened)[0]];
 }
 
 /** @param {ShownPath} path */
 function barOf(path) {
   const { id, name, stop, opened } = path;
-  const isHere = opened && opened === stop;
-  const otherWays = isHere ? Here.available(path.alternatives, id).filter(each => each !== opened) : [];
+  const back = [
+    opened ? button('Continue from here', () => update(() => Paths.moveTo(id, Here.address)), 'link') : '',
+    link(stop.href, `Back to: ${stop.title}`, { className: 'btn' }),
+  ];
   return make(
     'nav',
     { className: 'path-bar', 'aria-label': 'Your path' },
     make('span', {}, make('b', {}, name), `, ${stop.place}`),
-    opened && !isHere ? button('Continue from here', () => update(() => Paths.moveTo(id, Here.address)), 'link') : '',
-    ...otherWays.map(({ href, title }) => link(href, title)),
     shortView
       ? make('a', { className: 'whole-design', href: Here.wholeDesign() }, 'Whole design')
       : button('Leave path', () => update(progress.leavePath), 'link'),
-    isHere ? nextLinks(path, opened)[0] : link(stop.href, `Back to: ${stop.title}`, { className: 'btn' }),
+    make('span', { className: 'path-actions' }, ...(opened === stop ? actions(path, stop) : back)),
   );
 }
 

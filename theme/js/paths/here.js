@@ -13,13 +13,7 @@ const PREFERRED_FIX = 'dsr.short-fix';
 export const page = (document.documentElement.dataset.page ?? '').replace(/\.md$/, '.html');
 const [, folder, number, tab] = /((\d\d)-[^/]+)\/(\w+)/.exec(page) ?? [];
 
-function addressOf() {
-  if (shortView) return isWithoutCode ? `${page}?short=${NO_CODE}` : page;
-  // The paths use the short version if there is one, and only its brief is the same page as the whole design's.
-  return shortVersion && tab !== 'index' ? '' : page;
-}
-
-export const address = addressOf();
+export const address = shortView && isWithoutCode ? `${page}?short=${NO_CODE}` : page;
 export const path = () => Paths.current(address, shortView ? folder : undefined);
 
 /** Whether the reader has yet to do what the open page asks. @param {Paths.Stop} stop */
@@ -29,7 +23,7 @@ export function isUnfinished({ kind }) {
     case 'predict':
       return !hasPredicted(number);
     case 'code':
-      return !Records.wasSolved(`${number}/${shortView?.step}`);
+      return !Records.wasSolved(`${number}/${shortVersion?.step}`);
     case 'goal':
       return !Goals.read(number) && !Goals.isSolutionShown(number);
     case 'race':

@@ -124,15 +124,17 @@ export const isFinished = ({ id }) => progress.listed(PLACES).has(`${id} ${FINIS
 
 const active = () => find(({ id }) => id === store.get(ACTIVE)?.split(' ')[0]);
 
+/** @param {Stop} stop */
+const isFix = ({ address, kind }) => address.endsWith('/exercise.html') || kind === 'goal' || kind === 'race';
+
 /**
- * Whether opening a stop moves the reader there. Looking back doesn't, and nor does looking ahead, except to work in a
- * short version: only its own buttons lead past its brief. They may skip a whole design's exercise.
- * @param {Stop[]} stops @param {Stop} from @param {Stop} to
+ * Whether opening a stop moves the reader there. They may skip a fix, but otherwise looking back or ahead doesn't move
+ * them. Past the brief, a short version's own view is more than a look, because only its buttons lead there.
+ * @param {Stop[]} stops @param {Stop} from @param {Stop} to @param {boolean} isShortView
  */
-function movesTo(stops, from, to) {
+function movesTo(stops, from, to, isShortView) {
   const skipped = stops.filter(({ position }) => position > from.position && position < to.position);
-  const isInOrder = skipped.every(({ href }) => href.endsWith('/exercise.html'));
-  return to.position >= from.position && (isInOrder || (to.kind !== undefined && to.kind !== 'brief'));
+  return to.position >= from.position && (skipped.every(isFix) || (isShortView && to.kind !== 'brief'));
 }
 
 /**
@@ -147,7 +149,7 @@ export function current(address, folder) {
   if (!path) return undefined;
   const stops = stopsOf(path);
   const [saved, opened] = [placeOn(path), stops.find(stop => stop.address === address)];
-  const stop = opened && (!saved || movesTo(stops, saved, opened)) ? opened : (saved ?? stops[0]);
+  const stop = opened && (!saved || movesTo(stops, saved, opened, Boolean(folder))) ? opened : (saved ?? stops[0]);
   /** The pages of the stop that is `offset` after the open one. @param {number} offset */
   const around = offset => stops.filter(({ position }) => opened && position === opened.position + offset);
   return { ...path, stop, opened, alternatives: around(0), next: around(1) };

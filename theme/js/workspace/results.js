@@ -1,5 +1,6 @@
 // The tabs that show a run, and the checklist that leads into them.
 import { button, make } from '../common/make.js';
+import { shortView } from '../short-version/view.js';
 import { Checklist } from './checklist.js';
 import * as Dom from './dom.js';
 import { ExampleFinder } from './example-finder.js';
@@ -154,6 +155,8 @@ export class Results {
     return make(
       'p',
       { className: 'workspace-suggestions' },
+      // A short version opens on this result, so the reader hasn't seen the task.
+      shortView && run.isStarter ? button('Read your task', () => showHelp('Task'), 'btn') : '',
       this.#hasReplay(outcome) ? link('Watch the replay', showReplay) : '',
       card?.rivals.length ? link('All results', () => this.tabs.select('Scorecard', true)) : '',
       failure ? link('Get a hint', () => showHelp('Hints')) : link('Our solution', () => showHelp('Solution')),
