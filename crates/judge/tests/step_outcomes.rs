@@ -165,8 +165,10 @@ fn the_commands_open_the_debriefs_lock() {
             ["cargo learn check 05/predict", "cargo learn debrief 05"]
         );
         assert!(!output.contains("`decision`"), "{output}");
+        assert!(output.contains("read the essay:"), "{output}");
     }
     let last = said("17-capstone", COMMITTED);
+    assert!(last.contains("Read the debrief:"), "{last}");
     assert_eq!(commands(&last), ["cargo learn debrief 17"]);
     assert!(
         last.contains("`decision`") && last.contains("no later design"),

@@ -17,6 +17,8 @@ mod timeout;
 #[cfg(test)]
 mod tests;
 
+pub use ending::debrief_name;
+
 use crate::example::Example;
 use crate::guard::Fault;
 use crate::objective::Bound;

@@ -48,9 +48,10 @@ pub(crate) fn simulate(session: &Session, entry: &Entry, stop: &dyn Fn() -> bool
 
 /// Says what the debrief is for, and how to open it.
 pub(crate) fn debrief(session: &Session, entry: &Entry) -> String {
-    let text = "The debrief explains these values. It also gives away the later steps, so solve those first.";
+    let name = entry.debrief_name;
+    let text = format!("The {name} explains these values. It also gives away the later steps, so solve those first.");
     let command = format!("cargo learn debrief {}", entry.number());
-    session.term.hang("", 2, text) + &session.term.labelled_command("  To read it: ", &command)
+    session.term.hang("", 2, &text) + &session.term.labelled_command("  To read it: ", &command)
 }
 
 /// One line per question, or a short paragraph if the lines would not fit.

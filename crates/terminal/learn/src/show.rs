@@ -247,12 +247,14 @@ pub(crate) fn design_solved(session: &Session, design: usize) -> String {
     let (term, number) = (&session.term, session.catalogue.entries[design].number());
     let command = |label: &str, arguments: &str| term.labelled_command(label, &format!("cargo learn {arguments}"));
     let (discuss, debrief) = (format!("discuss {number}"), format!("debrief {number}"));
+    let name = session.catalogue.entries[design].debrief_name;
+    let read = |when: &str| command(&format!("{when} read the {name}: "), &debrief);
     // If the page can't be read, `discuss` says why.
     let debate = Reading::open(session, design, PageKind::Discuss).ok();
     let commands = match debate.as_ref().and_then(|debate| debate.gate.awaited_drill()) {
-        None => command("Now take a side in the debate: ", &discuss) + &command("Then read the debrief: ", &debrief),
+        None => command("Now take a side in the debate: ", &discuss) + &read("Then"),
         Some(drill) => [
-            command("Now read the debrief: ", &debrief),
+            read("Now"),
             command(
                 "The debate gives away a drill, so solve that first: ",
                 &format!("drill show {drill}"),
@@ -268,7 +270,7 @@ pub(crate) fn design_solved(session: &Session, design: usize) -> String {
 pub(crate) fn all_solved(session: &Session) -> String {
     let steps = session.catalogue.all().count();
     let text = format!(
-        "Every step is solved ({steps} of {steps}). Use `cargo learn check NN` to recheck design NN, or `cargo learn debrief NN` to read its debrief."
+        "Every step is solved ({steps} of {steps}). Use `cargo learn check NN` to recheck design NN, or `cargo learn debrief NN` to read its essay or debrief."
     );
     session.term.hang("", 0, &text)
 }

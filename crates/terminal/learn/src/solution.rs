@@ -21,8 +21,9 @@ pub(crate) fn solution(session: &Session, at: StepId, anyway: bool) -> Result<Ou
     let entry = session.catalogue.entry(at);
     if session.catalogue.kind(at) == StepKind::Predict {
         let text = format!(
-            "A prediction has no solution: what counts is what you expected before seeing the results. Commit it with `cargo learn check {0}/predict`, then read the debrief, which explains the results: `cargo learn debrief {0}`.",
-            entry.number()
+            "A prediction has no solution: what counts is what you expected before seeing the results. Commit it with `cargo learn check {0}/predict`, then read the {1}, which explains the results: `cargo learn debrief {0}`.",
+            entry.number(),
+            entry.debrief_name
         );
         say(&session.term.hang("", 0, &text));
         return Ok(Outcome::Done);
@@ -198,10 +199,11 @@ fn alternatives(session: &Session, folder: &Path) -> Result<String> {
 /// Points to the design's debrief.
 fn further_reading(session: &Session, at: StepId) -> Result<String> {
     let entry = session.catalogue.entry(at);
+    let name = entry.debrief_name;
     let text = match session.current(Some(at.design))? {
-        None => format!("the debrief: `cargo learn debrief {}`", entry.number()),
+        None => format!("the {name}: `cargo learn debrief {}`", entry.number()),
         Some(next) => format!(
-            "the debrief, once the design is solved; the next step is {}",
+            "the {name}, once the design is solved; the next step is {}",
             session.catalogue.short(next)
         ),
     };

@@ -93,7 +93,7 @@ fn state(session: &Session, design: usize) -> Result<Outcome> {
     }
     if disk.committed()
         && answered > 0
-        && let Some(note) = worksheet::blank_fields_note(&disk.sheet)
+        && let Some(note) = worksheet::blank_fields_note(&disk.sheet, entry.debrief_name)
     {
         out += &session.term.tone(Tone::Faint, &session.term.hang("", 2, &note));
     }

@@ -14,6 +14,8 @@ pub struct Entry {
     pub manifest: Manifest,
     /// Its folder, `02-fan-out-search`.
     pub folder: String,
+    /// What readers call the page that `cargo learn debrief` shows: "essay" or "debrief".
+    pub debrief_name: &'static str,
 }
 
 /// Every design, in order of number.
@@ -148,7 +150,9 @@ impl Catalogue {
                     manifest.folder()
                 );
             }
-            entries.push(Entry { folder: manifest.folder(), manifest });
+            let folder = manifest.folder();
+            let debrief_name = judge::report::debrief_name(&root.join("exercises").join(&folder));
+            entries.push(Entry { manifest, folder, debrief_name });
         }
         entries.sort_by_key(|e| e.manifest.number);
         Ok(Catalogue { entries })

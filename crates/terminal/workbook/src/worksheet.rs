@@ -178,7 +178,7 @@ pub fn verdict_fields(sheet: &Sheet) -> [(&'static str, &str); 5] {
 }
 
 /// A reminder listing blank reasons and verdict fields. They are optional, but the debrief builds on them.
-pub fn blank_fields_note(sheet: &Sheet) -> Option<String> {
+pub fn blank_fields_note(sheet: &Sheet, debrief_name: &str) -> Option<String> {
     let empty = |text: &str| text.trim().is_empty();
     let reasons: Vec<&str> = sheet
         .answers
@@ -200,7 +200,7 @@ pub fn blank_fields_note(sheet: &Sheet) -> Option<String> {
     }
     (!parts.is_empty()).then(|| {
         format!(
-            "{} (you will get more out of the debrief if you fill these in)",
+            "{} (you will get more out of the {debrief_name} if you fill these in)",
             parts.join("; ")
         )
     })
@@ -323,14 +323,14 @@ mod tests {
         let verdict = FreeText { weakest: "a storm".into(), ..FreeText::default() };
         let mut sheet = Sheet { design: "02-x".into(), answers, verdict };
         assert_eq!(
-            blank_fields_note(&sheet).unwrap(),
-            "no reason given for busy, off; left blank in [verdict]: strongest, swap, decision, reverses_when (you will get more out of the debrief if you fill these in)"
+            blank_fields_note(&sheet, "essay").unwrap(),
+            "no reason given for busy, off; left blank in [verdict]: strongest, swap, decision, reverses_when (you will get more out of the essay if you fill these in)"
         );
         sheet.answers.iter_mut().for_each(|a| a.reason = "why".into());
         let text = || "so".to_owned();
         sheet.verdict =
             FreeText { strongest: text(), weakest: text(), swap: text(), decision: text(), reverses_when: text() };
-        assert_eq!(blank_fields_note(&sheet), None);
+        assert_eq!(blank_fields_note(&sheet, "essay"), None);
     }
 
     #[test]

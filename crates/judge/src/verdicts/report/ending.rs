@@ -29,6 +29,7 @@ pub(super) fn text(verdict: &Verdict, package: &str, after_pass: &str) -> String
 fn debrief(design: &str) -> String {
     let number = design.split('-').next().unwrap_or(design);
     let sheet = read_table(Path::new("worksheet.toml"));
+    let name = debrief_name(Path::new("."));
     let mut text = String::new();
     if needs_verdict(Path::new(".")) && !has_verdict(&sheet) {
         text += &format!(
@@ -37,13 +38,19 @@ fn debrief(design: &str) -> String {
         );
     }
     if is_committed(&sheet) {
-        text += "Read the debrief:\n";
+        text += &format!("Read the {name}:\n");
     } else {
         text += &format!(
-            "Commit your predictions to see the simulated values, and then read the debrief:\ncargo learn check {number}/predict\n"
+            "Commit your predictions to see the simulated values, and then read the {name}:\ncargo learn check {number}/predict\n"
         );
     }
     text + &format!("cargo learn debrief {number}\n")
+}
+
+/// What readers call the page that `cargo learn debrief` shows for the exercise in this folder. Only an assessed
+/// design, whose page waits for a verdict, has a debrief rather than an essay.
+pub fn debrief_name(exercise: &Path) -> &'static str {
+    if needs_verdict(exercise) { "debrief" } else { "essay" }
 }
 
 fn next_design(design: &str) -> String {

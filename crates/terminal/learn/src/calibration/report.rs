@@ -150,7 +150,7 @@ fn next(parts: &[DesignScore], all: &Calibration) -> String {
             open.entry.number()
         ),
         None => format!(
-            "{how}. Each design's debrief (`cargo learn debrief NN`) explains where its numbers come from, which will improve your next estimate."
+            "{how}. A design's essay (`cargo learn debrief NN`) explains where its numbers come from, which will improve your next estimate."
         ),
     }
 }

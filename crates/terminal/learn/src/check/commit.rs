@@ -106,7 +106,7 @@ impl Draft {
             let questions = sheet.asked(&session.catalogue.entry(self.at).manifest.questions);
             let answers = sheet.answers.iter().zip(questions);
             let rows = answers.filter_map(|(a, q)| Some((a.id.as_str(), with_unit(a.judged()?, &q.unit))));
-            (rows.collect(), text_note(sheet))
+            (rows.collect(), text_note(session, self.at, sheet))
         } else {
             let parts = self.problems.iter().map(|r| r.split_once(": ").unwrap_or((r, "")));
             let note: String = match self.partly_committed.join(", ").as_str() {
@@ -151,7 +151,7 @@ impl Draft {
 
     /// Commits a complete worksheet, unless that has been done, and records it.
     pub(crate) fn commit(self, session: &Session) -> Result<()> {
-        let warning = text_note(&self.disk.sheet);
+        let warning = text_note(session, self.at, &self.disk.sheet);
         self.commit_with(session, warning)
     }
 
@@ -190,8 +190,9 @@ impl Draft {
 }
 
 /// What to fix in the reasons and the verdict, which a commit doesn't freeze.
-fn text_note(sheet: &Sheet) -> Option<String> {
-    let notes = [sheet.backslash_note(), worksheet::blank_fields_note(sheet)];
+fn text_note(session: &Session, at: StepId, sheet: &Sheet) -> Option<String> {
+    let name = session.catalogue.entry(at).debrief_name;
+    let notes = [sheet.backslash_note(), worksheet::blank_fields_note(sheet, name)];
     notes
         .into_iter()
         .flatten()

@@ -158,7 +158,7 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
   cargo learn discuss 02 --show 3       our answer to prompt 3")]
     Discuss(reading::Args),
 
-    /// Read a design's debrief, which explains its results and gives away its steps
+    /// Read a design's essay (the capstone's debrief), which gives away its results and steps
     #[command(after_help = "Examples:
   cargo learn debrief 02
   cargo learn debrief 02 --show a       the answer to the first figure's question

@@ -59,11 +59,11 @@ const BINDINGS: [Binding; 16] = [
     (Command::CheckAll, "a", "all", "check all steps of this design"),
     (Command::OpenInBrowser, "o", "open", "open the exercise's page in the browser"),
     (Command::Read(PageKind::Discuss), "i", "discuss", "read the debate and the discussion prompts"),
-    (Command::Read(PageKind::Debrief), "d", "debrief", "read the debrief, once you have committed your predictions"),
+    (Command::Read(PageKind::Debrief), "d", "debrief", "read the essay or debrief, after you commit your predictions"),
     (Command::Reveal, "r", "reveal", "reveal a hidden answer on those pages, or our view of the customers"),
     (Command::Search, "/", "search", "search; while reading, n and N go to the next and previous match"),
     (Command::Help, "?", "help", ""),
-    (Command::Quit, "q", "quit", "quit; in a debrief, discussion or solution, go back"),
+    (Command::Quit, "q", "quit", "quit; in an essay, debrief, discussion or solution, go back"),
 ];
 
 /// The help's entries for the keys that [`BINDINGS`] lacks.

@@ -18,19 +18,21 @@ use cli_support::term::{Tone, is_interactive, say};
 use std::cell::Cell;
 use workbook::steps::{StepId, Target};
 
-const KEYS: [(Command, &str); 11] = [
-    (Command::Hint, "hint"),
-    (Command::Next, "next"),
-    (Command::Previous, "previous"),
-    (Command::Task, "task"),
-    (Command::Scorecard, "scorecard"),
-    (Command::List, "list"),
-    (Command::CheckAll, "all steps"),
-    (Command::Read(PageKind::Discuss), "discuss"),
-    (Command::Read(PageKind::Debrief), "debrief"),
-    (Command::OpenInBrowser, "open the page"),
-    (Command::Quit, "quit"),
-];
+fn labelled_keys(debrief_name: &'static str) -> [(Command, &'static str); 11] {
+    [
+        (Command::Hint, "hint"),
+        (Command::Next, "next"),
+        (Command::Previous, "previous"),
+        (Command::Task, "task"),
+        (Command::Scorecard, "scorecard"),
+        (Command::List, "list"),
+        (Command::CheckAll, "all steps"),
+        (Command::Read(PageKind::Discuss), "discuss"),
+        (Command::Read(PageKind::Debrief), debrief_name),
+        (Command::OpenInBrowser, "open the page"),
+        (Command::Quit, "quit"),
+    ]
+}
 
 /// Watches until the user quits. `target` is the design or step named on the command line.
 pub(super) fn run<'a>(
@@ -107,9 +109,10 @@ impl Transcript<'_> {
         } else {
             " (press Enter after each)"
         };
+        let name = self.session.catalogue.entry(self.watcher.at()).debrief_name;
         format!(
             "{}{enter} · {}",
-            legend(&KEYS.map(|(command, label)| (command.key(), label))),
+            legend(&labelled_keys(name).map(|(command, label)| (command.key(), label))),
             legend(&[(Command::Check.key(), "checks again")])
         )
     }
@@ -139,13 +142,14 @@ impl Transcript<'_> {
         say("\n");
         (self.just_solved, self.is_asking_about_hint) = (None, false);
         let (mut is_restart, is_key_noticed) = (false, Cell::new(false));
+        let keys = labelled_keys(session.catalogue.entry(at).debrief_name);
         let checked = self.watcher.check(|stop| {
             if std::mem::replace(&mut is_restart, true) {
                 say(&session.term.tone(Tone::Faint, "· saved again; restarting the check\n"));
             }
             let stop = &|| {
                 let is_typed =
-                    |command: &Command| *command != Command::Quit && KEYS.iter().any(|(key, _)| key == command);
+                    |command: &Command| *command != Command::Quit && keys.iter().any(|(key, _)| key == command);
                 if let Some(waiting) = self.inbox.commands().into_iter().find(is_typed)
                     && is_interactive()
                     && !is_key_noticed.replace(true)

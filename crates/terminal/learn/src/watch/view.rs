@@ -297,10 +297,12 @@ impl View {
 
     fn headline(&self, session: &Session) -> String {
         if let Some(reader) = self.open_reader() {
-            let number = session.catalogue.entries[reader.design].number();
-            return session
-                .term
-                .tone(Tone::Strong, &format!("{number} {}", reader.kind.word()));
+            let entry = &session.catalogue.entries[reader.design];
+            let name = match reader.kind {
+                PageKind::Debrief => entry.debrief_name,
+                PageKind::Discuss => reader.kind.word(),
+            };
+            return session.term.tone(Tone::Strong, &format!("{} {name}", entry.number()));
         }
         match self.activity {
             Some((Activity::Compiling | Activity::Checking, _)) => self.state(session, "·", "compiling and checking …"),

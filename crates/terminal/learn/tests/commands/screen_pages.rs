@@ -20,7 +20,7 @@ fn the_discussion_unlocks_with_its_steps_and_reveals_only_an_answer_in_view() {
 
     fixture.stub_tests(PASS, 0, &[]);
     save(&fixture, OPERATE, "// solved");
-    t.until(&["Design 02 is solved", "i discuss", "d debrief"]);
+    t.until(&["Design 02 is solved", "i discuss", "d essay"]);
     assert!(!t.text().contains("first solve"), "{}", t.text());
 
     t.press_each(&[("d", "▸ The answer and the results")]);
@@ -65,8 +65,8 @@ fn four_pages_into_the_debrief(fixture: &Fixture) -> Terminal {
     record(fixture, DESIGN, &steps.each_ref().map(String::as_str));
     fixture.stub_tests(PASS, 0, &[]);
     let mut t = Terminal::start(fixture, (80, 24), &["watch", "02/operate"], &[]);
-    t.until(&["✓ 02/operate", "d debrief"]);
-    t.press_each(&[("d", "02 debrief")]);
+    t.until(&["✓ 02/operate", "d essay"]);
+    t.press_each(&[("d", "02 essay")]);
     t.until(&["r reveal · / search · Space/b page · ↓/↑ line · g/G top/end · ? keys · q back"]);
     for page in 1..=4 {
         scroll(&mut t, " ", 19 * page);
@@ -116,7 +116,7 @@ fn the_reader_reopens_at_the_same_place() {
         ("?", "scroll half a page", "q"),
         ("p", "✓ 02/choose  ", "d"),
     ] {
-        t.press_each(&[(away, shown), (back, "02 debrief")]);
+        t.press_each(&[(away, shown), (back, "02 essay")]);
         t.wait_for(&format!("same place after {away:?}"), |t| body(t) == place);
     }
 }
@@ -133,12 +133,12 @@ fn a_save_is_checked_behind_the_reader_and_hides_no_answer() {
 
     fail(&fixture, "step4_operate", 0, "too slow");
     save(&fixture, OPERATE, "// broken");
-    t.until(&["02 debrief", "✗ 02/operate"]);
+    t.until(&["02 essay", "✗ 02/operate"]);
     t.wait_for("same place", is_unmoved);
 
     fixture.stub_tests(PASS, 0, &[]);
     save(&fixture, "src/step5_attack.rs", "// another step");
-    t.until(&["02 debrief", "✓ 02/attack"]);
+    t.until(&["02 essay", "✓ 02/attack"]);
     t.wait_for("same place", is_unmoved);
 
     // During a check, `q` still only closes the reader, even behind a key that has to wait.
@@ -232,8 +232,8 @@ fn the_debrief_opens_while_the_simulator_builds() {
     let mut t = watch(&fixture, &[]);
     t.until(&["c commit"]);
     t.commit();
-    t.until(&["getting the simulated values", "d debrief"]);
-    t.press_each(&[("d", "02 debrief"), (" ", "─ ↑ "), ("q", "d debrief")]);
+    t.until(&["getting the simulated values", "d essay"]);
+    t.press_each(&[("d", "02 essay"), (" ", "─ ↑ "), ("q", "d essay")]);
     t.press_each(&[("a", "You pressed a, which will take effect")]);
     t.press("q");
     assert_eq!(t.wait_for_exit(), 0);

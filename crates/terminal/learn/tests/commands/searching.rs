@@ -38,7 +38,7 @@ fn watching(fixture: &Fixture, terminal_type: &str) -> Terminal {
 
 fn reading(fixture: &Fixture) -> Terminal {
     let mut t = watching(fixture, "xterm-256color");
-    t.press_each(&[("d", "02 debrief")]);
+    t.press_each(&[("d", "02 essay")]);
     t
 }
 
@@ -70,7 +70,7 @@ fn a_search_visits_each_match_and_runs_no_command() {
         ("/\r", 1, "first"),
     ] {
         t.press(key);
-        t.until(&["02 debrief", &format!("Match {number} of 3"), line, "n/N next/previous"]);
+        t.until(&["02 essay", &format!("Match {number} of 3"), line, "n/N next/previous"]);
     }
     assert_eq!((fixture.calls(), fixture.progress()), (1, progress));
 }
@@ -127,7 +127,7 @@ fn a_pagers_help_key_and_backward_search_record_no_hint() {
     let mut t = reading(&fixture);
     t.press_each(&[
         ("h", "scroll half a page"),
-        ("q", "02 debrief"),
+        ("q", "02 essay"),
         ("?", "scroll half a page"),
     ]);
     for key in ["t", "h", "r", "o", "p"] {

@@ -279,7 +279,7 @@ fn announces_a_completed_design() {
         let mut watcher = Watcher::start(&fixture, arguments);
         watcher.until("✓ 02/attack");
         watcher.until("Now take a side in the debate: cargo learn discuss 02");
-        watcher.until("Then read the debrief: cargo learn debrief 02");
+        watcher.until("Then read the essay: cargo learn debrief 02");
         watcher.until("next: 04/predict");
         watcher.type_line("d");
         watcher.until("cargo learn debrief 02 --a");

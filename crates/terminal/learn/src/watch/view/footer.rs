@@ -102,6 +102,7 @@ impl View {
     fn step_keys(&self, session: &Session) -> Vec<(&'static str, &'static str)> {
         let (passes, is_reading_hints) = (self.passes(), matches!(self.pane, Pane::Hints(_)));
         let (debrief, suggests_debrief) = (Command::Read(PageKind::Debrief), self.suggests_debrief(session));
+        let debrief_name = session.catalogue.entry(self.at).debrief_name;
         let keys = [
             (Command::Back, "back", self.pane != Pane::Verdict),
             (Command::Commit, "commit", self.complete_draft().is_some()),
@@ -118,14 +119,14 @@ impl View {
                 "discuss",
                 self.is_design_solved(session),
             ),
-            (debrief, "debrief", suggests_debrief),
+            (debrief, debrief_name, suggests_debrief),
             (Command::Task, "task", true),
             (Command::List, "list", true),
             (Command::Next, "skip", !passes),
             (Command::Previous, "previous", session.previous(self.at).is_some()),
             (Command::CheckAll, "all steps", true),
             (Command::OpenInBrowser, "open page", true),
-            (debrief, "debrief", self.is_debrief_unlocked && !suggests_debrief),
+            (debrief, debrief_name, self.is_debrief_unlocked && !suggests_debrief),
         ];
         let offered = keys.into_iter().filter(|(.., applies)| *applies);
         offered.map(|(command, label, _)| (command.key(), label)).collect()

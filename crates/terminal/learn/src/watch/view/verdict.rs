@@ -185,6 +185,7 @@ impl View {
             parts.push(format!("Design {} is solved.", session.catalogue.entry(at).number()));
         }
         let next_step = next.map(|next| format!("go to the next step, {}", session.catalogue.short(next)));
+        let read_debrief = format!("read the {}", session.catalogue.entry(at).debrief_name);
         let choices = [
             (
                 Command::Scorecard,
@@ -214,7 +215,7 @@ impl View {
             (
                 Command::Read(PageKind::Debrief),
                 self.suggests_debrief(session),
-                "read the debrief",
+                &read_debrief,
             ),
             (Command::Next, next.is_some(), next_step.as_deref().unwrap_or_default()),
         ];
