@@ -305,7 +305,7 @@ class Worksheet extends HTMLElement {
     const lines = (this.data.assessed ? VERDICT : ['decision']).filter(k => !this.sheet.verdict[k].trim()).length;
     const count = (n, one, many) => (n ? [`${n} ${n === 1 ? one : many}`] : []);
     const what = [...count(reasons, 'reason', 'reasons'), ...count(lines, 'verdict field', 'verdict fields')];
-    return what.length ? ` You have left ${what.join(' and ')} blank. You will get more out of the debrief if you complete the worksheet.` : '';
+    return what.length ? ` You have left ${what.join(' and ')} blank. You will get more out of the ${this.data.assessed ? 'debrief' : 'essay'} if you complete the worksheet.` : '';
   }
 
   merge(other) {

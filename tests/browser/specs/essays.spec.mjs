@@ -9,7 +9,7 @@ import { expect, test } from '../test.mjs';
 
 const DESIGN = 'designs/08-coast-to-coast-failover';
 const ESSAY = `${DESIGN}/debrief.html`;
-const NEUTRAL = 'Debrief: Coast-to-coast failover';
+const NEUTRAL = 'Essay: Coast-to-coast failover';
 const SUFFIX = ' - Distributed Systems Reasoning';
 
 /** @param {string} design */
@@ -50,22 +50,22 @@ test('a visitor reads at once, makes no progress, and meets the gate only after 
   expect(await page.evaluate(() => dsr.store.keys())).toEqual(['dsr.essays']);
 
   await openTab(page, 'Read');
-  await openTab(page, 'Debrief');
+  await openTab(page, 'Essay');
   await expectOpen(page);
   await learner.press('Make your predictions first', 'link');
   await expect(page).toHaveURL(/evaluate.html#worksheet-08$/);
-  await openTab(page, 'Debrief');
+  await openTab(page, 'Essay');
   await expectShut(page);
 });
 
 test('from disk, the gate stays shut until one click opens it for good', async ({ learner }) => {
   const { page } = learner;
   await page.goto(`${pathToFileURL(BOOK)}/${DESIGN}/index.html`);
-  await page.locator('#contents').getByRole('link', { name: 'Debrief' }).press('Enter');
+  await page.locator('#contents').getByRole('link', { name: 'Essay', exact: true }).press('Enter');
   await expectShut(page);
   await page.reload();
   await expectShut(page);
-  await openTab(page, 'Debrief');
+  await openTab(page, 'Essay');
   await expectShut(page);
   await openTab(page, 'Read');
   await page.goBack();
@@ -76,7 +76,7 @@ test('from disk, the gate stays shut until one click opens it for good', async (
   await expect(page.locator('h1')).toBeFocused();
   expect(await page.evaluate(() => dsr.store.get('dsr.show.debrief.08'))).toBe('1');
   await openTab(page, 'Read');
-  await openTab(page, 'Debrief');
+  await openTab(page, 'Essay');
   await expectOpen(page);
 });
 
@@ -86,7 +86,7 @@ test('nothing shows before the gate is decided, a fragment cannot open it, and a
   const heldScript = new Promise(hold => page.route('**/bundles/debrief-*.js', hold));
   await page.goto(`${ESSAY}?gate#two-independent-timers`, { waitUntil: 'commit' });
   await page.locator('.reading-path').waitFor();
-  await expect(page).toHaveTitle('Debrief');
+  await expect(page).toHaveTitle('Design 08');
   await expect(page.locator('h1')).toBeHidden();
   await expect(page.locator('.gate h2').first()).toBeHidden();
   await (await heldScript).continue();
@@ -102,7 +102,7 @@ test('nothing shows before the gate is decided, a fragment cannot open it, and a
   await expect(page.locator('.gate-note')).toBeHidden();
 
   // A link that is copied now opens for anyone.
-  const tab = other.locator('.tabs').getByRole('link', { name: 'Debrief' });
+  const tab = other.locator('.tabs').getByRole('link', { name: 'Essay' });
   await tab.dispatchEvent('contextmenu');
   await expect(tab).toHaveAttribute('href', 'debrief.html');
 });

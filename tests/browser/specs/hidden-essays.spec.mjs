@@ -105,7 +105,7 @@ test('with ?play, reader view, find, search and the contents reveal nothing', as
 
   await page.getByRole('button', { name: 'Search', exact: true }).click();
   await page.getByRole('searchbox').fill(hidden[0]);
-  await expect(page.locator(`.search-result a[href*="${ESSAYS.log}"]`)).toHaveText('Debrief: Replicated log');
+  await expect(page.locator(`.search-result a[href*="${ESSAYS.log}"]`)).toHaveText('Essay: Replicated log');
   await page.keyboard.press('Escape');
   await page.locator('#contents [aria-current]').click();
   await expect(page.getByText('Show anyway')).toBeVisible();
@@ -182,7 +182,7 @@ test('the teaching notes’ links to an essay’s sections have no gate', async 
 
 test('marking a link for the gate keeps the rest of it', async ({ page }) => {
   await page.goto(ESSAYS.log.replace('debrief', 'index'));
-  const link = page.locator('.tabs').getByRole('link', { name: 'Debrief' });
+  const link = page.locator('.tabs').getByRole('link', { name: 'Essay' });
   const elsewhere = page.url().replace('127.0.0.1', 'localhost').replace('index', 'debrief');
   for (const [before, after] of [
     ['debrief.html?play#race-2', 'debrief.html?play#race-2'],

@@ -142,7 +142,7 @@ test('printing shows every task and the code, but no solution', async ({ learner
   await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
   await page.emulateMedia({ media: 'print' });
   const text = await page.locator('main').innerText();
-  expect(text).toMatch(/The story[^]*Predict[^]*Calculate[^]*Operate[^]*my code[^]*Does not compile[^]*Attack/);
+  expect(text).toMatch(/The story[^]*1 · Predict[^]*Calculate[^]*Operate[^]*my code[^]*Does not compile[^]*Attack/);
   expect(text).not.toContain('impl Policy');
   await expect(learner.step.locator('.step-limits table')).toBeVisible();
 });
@@ -159,7 +159,7 @@ test('a step can be solved from disk', async ({ learner }) => {
   expect(await learner.run(CALCULATE.solution)).toBe('passes');
 });
 
-test('the Evaluate page explains a 90% interval above the inputs', { tag: '@nightly' }, async ({ page }) => {
+test('the Predict page explains a 90% interval above the inputs', { tag: '@nightly' }, async ({ page }) => {
   for (const [view, explanation] of [
     ['', '.q-rule'],
     ['?class', '.worksheet-note'],

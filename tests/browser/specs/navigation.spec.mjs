@@ -44,7 +44,7 @@ test('neither Next nor Previous gives a debrief away', async ({ page }) => {
     await page.goto(`designs/${from}.html`);
     await page.locator(`.reading-path [rel=${way}]`).click();
     await expect(page.getByText('Show anyway')).toBeVisible();
-    await expect(page.locator('h1')).toHaveText('Debrief: Retries to a slow dependency');
+    await expect(page.locator('h1')).toHaveText('Essay: Retries to a slow dependency');
   }
 });
 
@@ -63,7 +63,7 @@ test('“Designs” opens the list, even when progress loads above it', async ({
 test('the top bar leads to the essays, on a phone too', async ({ learner, page }) => {
   const links = page.locator('.bar nav a:visible');
   await page.goto('method.html');
-  await expect(links).toHaveText(['Essays', 'Designs', 'Drills', 'Reviews', 'Building blocks', 'Real systems']);
+  await expect(links).toHaveText(['Essays', 'Designs', 'Drills', 'Reviews', 'Primers', 'Real systems']);
   await page.setViewportSize({ width: 320, height: 600 });
   await expect(page.locator('#contents')).toBeHidden();
   await learner.press('Contents');

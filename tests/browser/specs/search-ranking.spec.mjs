@@ -52,7 +52,7 @@ test('the index has no frame and no essay’s answers, and every problem leads t
     own.map(each => ({ ...each, url: `${url}#${each.anchor}` })),
   );
   const unwanted =
-    /min of self-study ·|Read Evaluate Exercise|Figures as of|Sources on this page|This essay gives away|Answers to the worksheet|Answers and further detail|Worksheet answers|Your verdict and ours|_\(\p{L} \p{L}[ )]|Show as a table|editors on this page need|lab runs in your browser and needs|\\frac/u;
+    /min of self-study ·|Read Predict Exercise|Figures as of|Sources on this page|This essay gives away|Answers to the worksheet|Answers and further detail|Worksheet answers|Your verdict and ours|_\(\p{L} \p{L}[ )]|Show as a table|editors on this page need|lab runs in your browser and needs|\\frac/u;
   expect(sections.filter(({ title, body }) => unwanted.test(`${title} ${body}`)).map(({ url }) => url)).toEqual([]);
   const essays = pages.filter(({ url }) => url.endsWith('/debrief.html'));
   for (const { url, sections: own } of essays) {
@@ -92,7 +92,7 @@ function expectInTop(query, top, ...expected) {
 }
 
 test('a topic finds its term, design and primer first', () => {
-  const [leases, overload] = ['Building block: Time, leases and fencing', 'Building block: Overload and retries'];
+  const [leases, overload] = ['Primer: Time, leases and fencing', 'Primer: Overload and retries'];
   expectInTop('lease', 3, 'Term: Lease', 'Design: 09 Coordination service and leases', leases);
   expectInTop('fencing', 2, 'Term: Fencing', leases);
   expectInTop('retry', 3, 'Term: Retry', 'Design: 04 Retries to a slow dependency', overload);
@@ -117,6 +117,7 @@ test('every design’s pages and steps are found by their names', () => {
       for (const [query, page] of [
         [`design ${number}`, 'index.html'],
         [`Essay ${number}`, isAssessed ? 'index.html' : 'debrief.html'],
+        [`predict ${number}`, 'evaluate.html#predict-'],
         [`lab ${number}`, 'evaluate.html#the-lab'],
         [`design ${number} exercise`, 'exercise.html'],
         [`${number}/predict`, 'exercise.html#1--predict'],
@@ -204,7 +205,7 @@ test('a standard term or its abbreviation finds its glossary entry first', () =>
 });
 
 test('a half-typed word is completed, even when it is longer than its stem', () => {
-  expectInTop('replicat', 1, 'Building block: Replication and failover');
+  expectInTop('replicat', 1, 'Primer: Replication and failover');
   expectInTop(
     'replicat',
     5,

@@ -64,7 +64,7 @@ function causeOf(error) {
   const page = document.querySelector(
     `#contents a[data-page^="designs/${error.design}-"][data-page$="/evaluate.html"]`,
   );
-  const name = `the Evaluate page of design ${error.design}`;
+  const name = `the Predict page of design ${error.design}`;
   const where = page instanceof HTMLAnchorElement ? make('a', { href: page.href }, name) : name;
   return [`${cause}. Go to `, where, ' and press “Open a worksheet.toml” below the form'];
 }

@@ -22,7 +22,7 @@ export function hideClaim(neutral) {
 }
 
 /** Replaces the claim for as long as the page shows only the races. @param {HTMLElement} essay */
-export const headAsRaces = essay => hideClaim((essay.dataset.neutralHeading ?? '').replace('Debrief', 'Races'));
+export const headAsRaces = essay => hideClaim((essay.dataset.neutralHeading ?? '').replace('Essay', 'Races'));
 
 /** Removes the title that `early.js` put in front of the page's own. */
 export function removeStandInTitle() {

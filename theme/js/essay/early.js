@@ -20,7 +20,8 @@ const standIn = title => (document.title = title);
 
 function hideUntilDecided() {
   classList.add(UNDECIDED);
-  standIn('Debrief');
+  // Nothing says yet whether this is an essay or an assessed design's debrief.
+  standIn(`Design ${DEBRIEF.exec(location.pathname)?.[1]}`);
   // If the script that decides never arrives, an open essay is better than a blank page.
   addEventListener('load', () => classList.remove(UNDECIDED));
 }

@@ -1,4 +1,4 @@
-// Fits an essay's ending and its Next link to the reader, and records that they have read it. See "Debrief" in
+// Fits an essay's ending and its Next link to the reader, and records that they have read it. See "Essay" in
 // docs/page-markup.md.
 import { store } from '../common/store.js';
 import { isPartway } from '../search/spoilers.js';

@@ -1,4 +1,4 @@
-// Shuts an essay for someone who is working through its design and hasn't committed the worksheet. See "Debrief" in
+// Shuts an essay for someone who is working through its design and hasn't committed the worksheet. See "Essay" in
 // docs/page-markup.md.
 import { make } from '../common/make.js';
 import { store } from '../common/store.js';

@@ -91,8 +91,6 @@ export async function render(designs, width) {
   const parts = shown.length ? await score(shown, width) : [];
   const withheld = all.length - shown.length;
   if (withheld)
-    parts.push(
-      note(`${count(withheld, 'prediction')} will count once you have seen the results on the Evaluate page.`),
-    );
+    parts.push(note(`${count(withheld, 'prediction')} will count once you have seen the results on the Predict page.`));
   return parts;
 }

@@ -36,7 +36,8 @@ function debateSummary(designs) {
 /** @param {string[]} pages @param {Design[]} designs */
 function achievements(pages, designs) {
   const read = pages.filter(page => progress.listed('dsr.read').has(page));
-  const debriefs = read.filter(page => page.endsWith('/debrief.html'));
+  const debriefs = designs.filter(({ assessed }) => assessed).map(({ folder }) => `designs/${folder}/debrief.html`);
+  const essays = read.filter(page => page.endsWith('/debrief.html') && !debriefs.includes(page));
   const steps = designs
     .flatMap(design => design.steps)
     .filter(({ id, kind }) => kind !== 'predict' && Records.wasSolved(id));
@@ -49,7 +50,7 @@ function achievements(pages, designs) {
     debateSummary(designs),
     steps.length ? `Solved ${count(steps.length, 'coding step')}.` : '',
     drills.length ? `Solved ${count(drills.length, 'drill')}.` : '',
-    read.length ? `Read ${debriefs.length ? count(debriefs.length, 'debrief') : count(read.length, 'page')}.` : '',
+    read.length ? `Read ${essays.length ? count(essays.length, 'essay') : count(read.length, 'page')}.` : '',
   ];
   return [
     ...lines.filter(Boolean).map(line => make('li', {}, line)),

@@ -46,7 +46,8 @@ function inDesign(design) {
   }
   if (isRead(`${base}debrief.html`)) return undefined;
   const hasDiscussed = isRead(`${base}discuss.html`) || progress.hasDebated(number);
-  return hasDiscussed ? task('Read the debrief', 'debrief.html') : task('Discuss the design', 'discuss.html');
+  if (!hasDiscussed) return task('Discuss the design', 'discuss.html');
+  return task(`Read the ${design.assessed ? 'debrief' : 'essay'}`, 'debrief.html');
 }
 
 /** @param {string} why @param {string} href @returns {Task} */

@@ -10,7 +10,7 @@ const STEP = /^(\d+)\/(\p{L}+)$/u;
 /** What goes with a design's number, by the page's file name. @type {Record<string, string[]>} */
 const DESIGN_PAGES = {
   index: ['', 'brief', 'chapter'],
-  evaluate: ['evaluate'],
+  evaluate: ['predict'],
   exercise: ['exercise'],
   discuss: ['discuss', 'discussion'],
   debrief: ['debrief', 'essay'],
@@ -89,6 +89,7 @@ export function pageNames(places, listed) {
   // An assessed design has no essay to offer, so its brief stands in.
   for (const place of places.filter(({ kind, isTop }) => kind === 'Design' && isTop))
     add(designNames(place.url.replace('/index.', '/debrief.'), true), place);
+  // "04/predict" is the step, and "04 predict" is the page.
   return (/** @type {string} */ text) =>
-    NAME.test(text) ? (byKey.get(keyOf(text)) ?? stepStartingWith(text, places)) : undefined;
+    NAME.test(text) ? (stepStartingWith(text, places) ?? byKey.get(keyOf(text))) : undefined;
 }

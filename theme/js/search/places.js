@@ -14,7 +14,7 @@ export const isDrill = ({ url }) => /^drills\/\d/.test(url);
 function kindOf({ url, neutralTitle }, isFirst) {
   if (neutralTitle) return 'Essay';
   if (url.startsWith('designs/')) return 'Design';
-  if (url.startsWith('blocks/')) return 'Building block';
+  if (url.startsWith('blocks/')) return 'Primer';
   return url === 'glossary.html' && !isFirst ? 'Term' : 'Page';
 }
 

@@ -38,7 +38,7 @@ const OVERVIEW = /^blocks\/.*#(questions|the-tradeoff)$|#what-to-check-at-work$/
 function weightOf({ kind, url, isFold }) {
   // An essay's further detail is for reference, and touches on many topics.
   if (isFold) return 1;
-  if (kind === 'Building block') return 3;
+  if (kind === 'Primer') return 3;
   if (kind === 'Essay' || kind === 'Debrief') return 2;
   return REFERENCE.test(url) ? 1 : 0.3;
 }

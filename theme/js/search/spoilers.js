@@ -1,6 +1,6 @@
 // What search keeps from this reader: the drills that they haven't solved, and the designs that they are partway through.
 //
-// A reader who is partway through a design gets only "Debrief: TITLE" for its essay, with a link to the gate. Anyone
+// A reader who is partway through a design gets only "Essay: TITLE" for its essay, with a link to the gate. Anyone
 // else gets the claim, an excerpt and a note that it gives the design away.
 import { store } from '../common/store.js';
 import { isPlayOnly } from '../essay/play-only.js';

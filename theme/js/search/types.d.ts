@@ -55,7 +55,7 @@ interface Window {
 /** A possible result: a section of a page, or a glossary term. */
 interface SearchPlace {
   url: string;
-  kind: 'Design' | 'Building block' | 'Term' | 'Page' | 'Essay' | 'Debrief';
+  kind: 'Design' | 'Primer' | 'Term' | 'Page' | 'Essay' | 'Debrief';
   /** The words of its title, and of each of a term's other names. */
   names: string[][];
   /** Whether it stands for a whole design, page or term. */

@@ -15,7 +15,7 @@ function panel(step) {
     const [hasCommitted, isSolved] = [isCommitted(number), Status.of(step) === 'solved'];
     text.textContent = isSolved
       ? '✓ You have solved this step.'
-      : 'Finishing the Evaluate page solves this step. The other steps don’t depend on it.';
+      : 'Finishing the Predict page solves this step. The other steps don’t depend on it.';
     text.classList.toggle('answer-pass', isSolved);
     link.textContent = hasCommitted ? 'Show my results' : 'Make your predictions';
     link.href = `evaluate.html#${hasCommitted ? 'results' : `worksheet-${number}`}`;

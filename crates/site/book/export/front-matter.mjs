@@ -41,7 +41,7 @@ export function titlePage(edition) {
     <li><b>Worksheets</b> are forms. Fill them in on paper or in a PDF reader, or write your answers in a notebook. Where the text says to <i>commit</i> a worksheet, finish it and leave your answers unchanged from then on.</li>
     <li><b>Labs</b> show one run of the simulator with the default settings, and <b>calculators</b> show one worked example.</li>
     <li><b>Exercises</b> come with their starter code. Hints and solutions are in the web edition and in <code>cargo learn</code>.</li>
-    <li><b>Nothing is locked.</b> Lab results and debriefs start on a new page, with a warning. Make your predictions before you read them.</li>
+    <li><b>Nothing is locked.</b> Lab results, essays and debriefs start on a new page, with a warning. Make your predictions before you read them.</li>
   </ul>
   <h2>Licence</h2>
   <p>By ${escape(authors.join(', ').replace(/^The /, 'the '))}. The text and figures are licensed under <a href="https://creativecommons.org/licenses/by/4.0/">Creative Commons Attribution 4.0 International</a> (CC BY 4.0). The code is licensed under the <a href="https://opensource.org/license/mit">MIT licence</a> or the <a href="https://www.apache.org/licenses/LICENSE-2.0">Apache License 2.0</a>, at your option.</p>

@@ -264,7 +264,7 @@ fn next_steps(names: &Names) -> String {
          \x20 cargo learn lab {n} --anyway    run its lab in the terminal\n\
          \x20 cargo book sync                generate the exercise's README and its terminal pages\n\
          \x20 cargo book                     preview its pages (`cargo book check` checks them)\n\
-         Write the questions first, then the wrong answers, then the debrief, then a model that tells the \
+         Write the questions first, then the wrong answers, then the essay, then a model that tells the \
          answers apart. Write the brief last. docs/authoring.md is the guide.\n"
     )
 }

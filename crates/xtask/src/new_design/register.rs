@@ -93,8 +93,13 @@ pub(super) fn members_instructions(folder: &str) -> String {
 /// The `SUMMARY.md` entries for the five reader pages and for the instructor's page.
 pub(super) fn summary_lines(number: &str, title: &str, folder: &str) -> (String, String) {
     let mut pages = format!("- [{number} {title}](designs/{folder}/README.md)\n");
-    for page in ["Evaluate", "Exercise", "Discuss", "Debrief"] {
-        pages += &format!("  - [{page}](designs/{folder}/{}.md)\n", page.to_lowercase());
+    for (label, file) in [
+        ("Predict", "evaluate"),
+        ("Exercise", "exercise"),
+        ("Discuss", "discuss"),
+        ("Essay", "debrief"),
+    ] {
+        pages += &format!("  - [{label}](designs/{folder}/{file}.md)\n");
     }
     (
         pages,
@@ -141,7 +146,7 @@ fn number_of(line: &str) -> Option<u32> {
 mod tests {
     use super::*;
 
-    const SUMMARY: &str = "# Summary\n\n# Designs\n\n- [02 Fan-out](designs/02-fan-out/README.md)\n  - [Debrief](designs/02-fan-out/debrief.md)\n- [08 Far](designs/08-far/README.md)\n\n# For instructors\n\n- [Teaching 02 Fan-out](designs/02-fan-out/facilitate.md)\n\n---\n\n[Errata](errata.md)\n";
+    const SUMMARY: &str = "# Summary\n\n# Designs\n\n- [02 Fan-out](designs/02-fan-out/README.md)\n  - [Essay](designs/02-fan-out/debrief.md)\n- [08 Far](designs/08-far/README.md)\n\n# For instructors\n\n- [Teaching 02 Fan-out](designs/02-fan-out/facilitate.md)\n\n---\n\n[Errata](errata.md)\n";
 
     /// A registry with these designs, in this order.
     fn registry_of(folders: &[&str]) -> String {
@@ -171,7 +176,7 @@ mod tests {
     fn pages_are_sorted_by_design_number() {
         let (pages, teaching) = summary_lines("04", "Storm", "04-storm");
         let out = summary(SUMMARY, 4, &pages, &teaching).unwrap();
-        let want = "  - [Debrief](designs/02-fan-out/debrief.md)\n- [04 Storm](designs/04-storm/README.md)\n  - [Evaluate](designs/04-storm/evaluate.md)\n  - [Exercise](designs/04-storm/exercise.md)\n  - [Discuss](designs/04-storm/discuss.md)\n  - [Debrief](designs/04-storm/debrief.md)\n- [08 Far]";
+        let want = "  - [Essay](designs/02-fan-out/debrief.md)\n- [04 Storm](designs/04-storm/README.md)\n  - [Predict](designs/04-storm/evaluate.md)\n  - [Exercise](designs/04-storm/exercise.md)\n  - [Discuss](designs/04-storm/discuss.md)\n  - [Essay](designs/04-storm/debrief.md)\n- [08 Far]";
         assert!(out.contains(want), "{out}");
         assert!(
             out.contains("facilitate.md)\n- [Teaching 04 Storm](designs/04-storm/facilitate.md)\n\n---\n"),

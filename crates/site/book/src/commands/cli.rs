@@ -75,7 +75,7 @@ enum Command {
     },
     /// Copy each design's text to its worksheets, slides, README and terminal pages, and check it without a build
     #[command(
-        after_help = "Example: cargo book sync\n\nRun this after editing a question, a given, a brief, a debrief or a Discuss page, or after `cargo book compute`, and commit the files that it updates. It keeps the answers in a worksheet. It also checks the data files and looks for retired terms; links, directives and formulas need `cargo book check`."
+        after_help = "Example: cargo book sync\n\nRun this after editing a question, a given, a brief, an essay or a Discuss page, or after `cargo book compute`, and commit the files that it updates. It keeps the answers in a worksheet. It also checks the data files and looks for retired terms; links, directives and formulas need `cargo book check`."
     )]
     Sync,
     /// Build the book, recomputing every simulated number and figure, and each lab's controls

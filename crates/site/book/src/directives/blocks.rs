@@ -228,7 +228,7 @@ pub(super) fn map(cx: &Cx<'_>, page: &Page) -> String {
         ));
     }
     format!(
-        "<div class=\"table-wrapper map-wrapper\"><table class=\"map\"><caption>Designs and the building blocks they use</caption>\
+        "<div class=\"table-wrapper map-wrapper\"><table class=\"map\"><caption>Designs and the primers that go with them</caption>\
          <thead><tr><th scope=\"col\">Design</th><th scope=\"col\" class=\"minutes\">Minutes</th>{heads}</tr></thead>\
          <tbody>{rows}</tbody></table></div><ul class=\"map-list\">{list}</ul>\
          <p class=\"map-note\">Times are for self-study and include the exercise.</p>"

@@ -22,7 +22,7 @@ impl Page {
             ("numbers", "") => numbers::numbers(cx, self),
             ("numbers", _) => Err("{{numbers}} takes no arguments; it shows every number".into()),
             ("settings", "") => settings::index(cx, self),
-            ("settings", _) => Err("{{settings}} takes no arguments; it covers every debrief".into()),
+            ("settings", _) => Err("{{settings}} takes no arguments; it covers every design".into()),
             ("cards", "") => cards::cards(cx, self),
             ("cards", _) => Err("{{cards}} takes no arguments; it shows every design".into()),
             ("drills", "") => drills::list(cx, self),

@@ -13,16 +13,16 @@ pub(super) const COPY_START: &str = "<div class=\"copy-section needs-script\"";
 
 /// What stands in for the claim while the gate is shut.
 fn neutral_heading(design: &Entry) -> String {
-    format!("Debrief: {}", design.manifest.title)
+    format!("Essay: {}", design.manifest.title)
 }
 
-/// Gives the claim the neutral heading's anchor, so that rewording it breaks no link. An explicit `{#id}` is kept.
+/// Gives the claim an anchor made from the design's title, so that rewording it breaks no link. An explicit `{#id}` is kept.
 pub(super) fn heading(source: &str, design: &Entry) -> String {
     if source.contains("{#") {
         return source.to_owned();
     }
     let (first_line, underline) = source.split_at(source.find('\n').unwrap_or(source.len()));
-    let anchor = markdown::anchor(&neutral_heading(design));
+    let anchor = markdown::anchor(&format!("debrief {}", design.manifest.title));
     format!("{first_line} {{#{anchor}}}{underline}")
 }
 
@@ -44,7 +44,7 @@ pub(super) fn copy_button(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String
         return Err("{{copy}} takes no arguments; it copies the section that it ends".into());
     }
     if !cx.site.pages[page.index()].is_debrief() {
-        return Err("{{copy}} copies an essay's questions, so use it only in a debrief".into());
+        return Err("{{copy}} copies an essay's questions, so use it only in debrief.md".into());
     }
     Ok(format!(
         "{COPY_START} data-caution=\"{CAUTION}\">\
@@ -67,6 +67,7 @@ mod tests {
             "{out}"
         );
         assert!(out.contains(" open>") && out.contains("gives away"), "{out}");
+        assert!(out.contains(">Essay</a>") && !out.contains("Debrief"), "{out}");
         assert!(out.contains("1 min read") && !out.contains("self-study"), "{out}");
         let out = book(&[(DEBRIEF, "# Claim {#chosen}\n")]).unwrap();
         assert!(out.contains("# Claim {#chosen}\n"), "{out}");
@@ -78,6 +79,7 @@ mod tests {
         catalogue.designs[0].predictions.assessed = true;
         let out = book_of(&catalogue, &[(DEBRIEF, "# Debrief\n\nText.\n")]).unwrap();
         assert!(out.contains("# Debrief\n") && out.contains("data-assessed>"), "{out}");
+        assert!(out.contains(">Debrief</a>") && !out.contains("Essay"), "{out}");
         assert!(!out.contains("data-essay") && out.contains("self-study"), "{out}");
     }
 
@@ -89,6 +91,6 @@ mod tests {
         assert!(out.contains("data-caution=\"These questions"), "{out}");
         assert_eq!(out.matches(super::CAUTION).count(), 1, "{out}");
         assert!(page(DEBRIEF, "{{copy 02}}").unwrap_err().contains("no arguments"));
-        assert!(page("a.md", "{{copy}}").unwrap_err().contains("only in a debrief"));
+        assert!(page("a.md", "{{copy}}").unwrap_err().contains("only in debrief.md"));
     }
 }

@@ -182,7 +182,7 @@ fn tabs(cx: &Cx<'_>, page: &Page, folder: &str, current: Tab) -> String {
             Some(format!(
                 "<li><a href=\"{}\"{now}>{}</a></li>",
                 page.href(target),
-                tab.word()
+                tab.word(target.is_essay(cx.catalogue))
             ))
         })
         .collect();
@@ -225,7 +225,7 @@ fn path(cx: &Cx<'_>, page: &Page) -> String {
     let link = |target: Option<&super::site::Page>, rel: &str, way: &str| {
         let Some(target) = target else { return String::new() };
         let folder = |p: &super::site::Page| p.design.as_ref().map(|(f, _)| f.clone());
-        // "Evaluate" says enough within a design; from elsewhere it needs the design's title.
+        // "Predict" says enough within a design; from elsewhere it needs the design's title.
         let where_to = match &target.design {
             Some((f, tab)) if folder(here).as_ref() != Some(f) && *tab != Tab::Read => {
                 let title = cx

@@ -20,7 +20,7 @@ pub(super) fn holds(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     };
     let design = cx.catalogue.design(number)?;
     if !page.allows_spoilers(cx) {
-        return Err("a comparison of runs would give the answer away here; move it to the debrief".into());
+        return Err("a comparison of runs would give the answer away here; move it to the essay".into());
     }
     // Settings after `with` apply only to the second result.
     let both = knobs.split(|word| *word == "with").next().unwrap_or_default();

@@ -92,7 +92,7 @@ pub(super) fn fact(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Strin
         };
         if !why.is_empty() {
             return Err(format!(
-                "{name} {why} and would give the answer away here; move it to the debrief"
+                "{name} {why} and would give the answer away here; move it to the essay"
             ));
         }
     }

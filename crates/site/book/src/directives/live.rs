@@ -27,7 +27,7 @@ pub(super) fn render(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Str
     let (design, name) = inline::dotted(cx.catalogue, args)?;
     let figure = design.live.get(name)?;
     if !page.allows_spoilers(cx) {
-        return Err("a live figure would give the answer away here; move it to the debrief".into());
+        return Err("a live figure would give the answer away here; move it to the essay".into());
     }
     html(cx, page, design, name, figure).map_err(|e| format!("{FILE} of design {}, “{name}”: {e}", design.number()))
 }

@@ -60,7 +60,7 @@ fn link(cx: &Cx<'_>, page: &Page, user: &str) -> Result<String, String> {
     if !user.starts_with(|c: char| c.is_ascii_digit()) {
         return match cx.site.primer(user) {
             (_, Some(_)) => Ok(page.primer_link(cx, user)),
-            _ => Err(format!("there is no building block “{user}”")),
+            _ => Err(format!("there is no primer “{user}”")),
         };
     }
     let m = &cx.catalogue.design(user)?.manifest;
@@ -117,7 +117,7 @@ mod tests {
         catalogue.numbers[0].used = vec!["no-such-block".into()];
         let errors = book_of(&catalogue, &pages).unwrap_err();
         assert!(
-            errors.contains("number “round_trip”: there is no building block “no-such-block”"),
+            errors.contains("number “round_trip”: there is no primer “no-such-block”"),
             "{errors}"
         );
     }

@@ -25,7 +25,7 @@ pub(super) fn label(key: &str) -> Result<&'static str, String> {
 pub(super) fn field(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
     let (design, key) = inline::dotted(cx.catalogue, args)?;
     if !cx.site.pages[page.index()].is_debrief() {
-        return Err("{{own}} goes beside a model answer, so use it only in a debrief".into());
+        return Err("{{own}} goes beside a model answer, so use it only in debrief.md".into());
     }
     let label = label(key)?;
     Ok(format!(
@@ -80,7 +80,7 @@ mod tests {
         assert!(
             book(&[("a.md", "# A\n\n{{own 02.swap}}\n")])
                 .unwrap_err()
-                .contains("only in a debrief")
+                .contains("only in debrief.md")
         );
     }
 }

@@ -33,7 +33,7 @@ pub(super) fn explanation(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<St
     let (design, id) = inline::dotted(cx.catalogue, args)?;
     if !page.allows_spoilers(cx) {
         return Err(format!(
-            "the explanation of {args} would give the answer away here; move it to the debrief"
+            "the explanation of {args} would give the answer away here; move it to the essay"
         ));
     }
     page.text(cx, explanation_source(design, id)?, false)

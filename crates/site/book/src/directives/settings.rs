@@ -119,7 +119,7 @@ pub(super) fn index(cx: &Cx<'_>, page: &mut Page) -> Result<String, String> {
     if products.is_empty() {
         let [name, default] = COLUMNS;
         return Err(format!(
-            "no debrief has a table with the columns “{name}” and “{default}”"
+            "no essay has a table with the columns “{name}” and “{default}”"
         ));
     }
     let mut out = String::from("<div class=\"settings-index\">\n\n");
@@ -239,6 +239,6 @@ mod tests {
             errors.contains("debrief.md, “Zed: `delay`” must start with the product's name in bold"),
             "{errors}"
         );
-        assert!(index("").unwrap_err().contains("no debrief has a table"));
+        assert!(index("").unwrap_err().contains("no essay has a table"));
     }
 }

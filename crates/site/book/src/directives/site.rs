@@ -44,13 +44,14 @@ impl Tab {
         }
     }
 
-    /// The tab's label.
-    pub(crate) fn word(self) -> &'static str {
+    /// The tab's label. `is_essay` says whether its page is one.
+    pub(crate) fn word(self, is_essay: bool) -> &'static str {
         match self {
             Tab::Read => "Read",
-            Tab::Evaluate => "Evaluate",
+            Tab::Evaluate => "Predict",
             Tab::Discuss => "Discuss",
             Tab::Exercise => "Exercise",
+            Tab::Debrief if is_essay => "Essay",
             Tab::Debrief => "Debrief",
             Tab::Facilitate => "Facilitate",
         }

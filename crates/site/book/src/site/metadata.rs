@@ -21,7 +21,7 @@ pub(crate) struct Metadata {
     title: String,
     description: String,
     book_title: String,
-    /// Whether to replace mdBook's browser title, which is the name in the sidebar, such as "Evaluate".
+    /// Whether to replace mdBook's browser title, which is the name in the sidebar, such as "Predict".
     replaces_title: bool,
     /// Whether search engines should omit the page: an answer key, the ledger, teaching notes or an assessed design's
     /// debrief.
@@ -108,7 +108,7 @@ fn of_design_page(page: &Page, catalogue: &Catalogue) -> Option<(String, String)
     let (title, purpose) = match tab {
         Tab::Read => (name, design.manifest.summary.as_str()),
         Tab::Evaluate => (
-            format!("{name}: evaluate"),
+            format!("{name}: predict"),
             "Commit your predictions, then test them in the simulator.",
         ),
         Tab::Discuss => (

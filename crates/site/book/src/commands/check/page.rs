@@ -218,10 +218,7 @@ fn takeaway_spoilers(page: &HtmlPage, tokens: &[Token<'_>], catalogue: &Catalogu
         if text.contains(&start) {
             all.push(page.finding(
                 None,
-                format!(
-                    "gives away the takeaway of design {}; move it to the debrief",
-                    d.number()
-                ),
+                format!("gives away the takeaway of design {}; move it to the essay", d.number()),
             ));
         }
     }

@@ -78,7 +78,7 @@ fn designs(root: &Path, src: &Path, site: &Site, catalogue: &Catalogue, all: &mu
         }
         for slug in &m.primers {
             if site.page(&format!("blocks/{slug}.md")).is_none() {
-                let message = format!("the building block “{slug}” has no page blocks/{slug}.md in SUMMARY.md");
+                let message = format!("the primer “{slug}” has no page blocks/{slug}.md in SUMMARY.md");
                 all.push(Finding { file: file.clone(), line: at(slug), message });
             }
         }

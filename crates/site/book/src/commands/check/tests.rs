@@ -243,7 +243,7 @@ fn a_takeaway_outside_its_debrief_is_reported() {
     );
     assert_eq!(
         p.one("The slowest of *many*\ndecides."),
-        "src/one.md: gives away the takeaway of design 02; move it to the debrief"
+        "src/one.md: gives away the takeaway of design 02; move it to the essay"
     );
     let booklet = |field: &str| {
         format!("<script type='application/json'>{{\"{field}\":\"The slowest of many decides.\"}}</script>")
@@ -277,10 +277,7 @@ fn a_design_with_a_page_needs_all_six_and_its_blocks() {
             "{found}"
         );
     }
-    assert!(
-        found.contains("the building block “queues-and-tails” has no page"),
-        "{found}"
-    );
+    assert!(found.contains("the primer “queues-and-tails” has no page"), "{found}");
 }
 
 #[test]

@@ -188,15 +188,17 @@ pub(in crate::directives) const PROMPT_MINUTES: u32 = 5;
 /// The lines above the prompts, which tell a lone reader that they are optional and point instructors to their notes.
 fn introduction(cx: &Cx<'_>, page: &Page) -> String {
     let design = cx.site.pages[page.index()].design.as_ref();
-    let href = |tab: Tab| {
+    let target = |tab: Tab| {
         let (folder, _) = design?;
-        let target = cx.site.page(&format!("designs/{folder}/{}", tab.file()))?;
-        Some(escape(&page.href(target)))
+        cx.site.page(&format!("designs/{folder}/{}", tab.file()))
     };
-    let skip = href(Tab::Debrief).map_or_else(String::new, |debrief| {
-        format!(" Pick any that interest you, or go on to the <a href=\"{debrief}\">debrief</a>.")
+    let skip = target(Tab::Debrief).map_or_else(String::new, |debrief| {
+        let href = escape(&page.href(debrief));
+        let name = Tab::Debrief.word(debrief.is_essay(cx.catalogue)).to_lowercase();
+        format!(" Pick any that interest you, or go on to the <a href=\"{href}\">{name}</a>.")
     });
-    let for_groups = href(Tab::Facilitate).map_or_else(String::new, |notes| {
+    let for_groups = target(Tab::Facilitate).map_or_else(String::new, |notes| {
+        let notes = escape(&page.href(notes));
         format!(
             "<p class=\"room\">Instructors will find the slides and all the answers in the <a href=\"{notes}\">teaching notes</a>.</p>\n\n"
         )
@@ -259,7 +261,10 @@ mod tests {
         let out = book(&[(DISCUSS, TEXT), debrief]).unwrap();
         let (_, introduction) = out.split_once("For groups").unwrap();
         let (introduction, _) = introduction.split_once("Prompt 1 of 2").unwrap();
-        for part in ["optional if you are reading alone", "<a href=\"debrief.html\">"] {
+        for part in [
+            "optional if you are reading alone",
+            "<a href=\"debrief.html\">essay</a>",
+        ] {
             assert!(introduction.contains(part), "{part}\n{out}");
         }
     }

@@ -3,6 +3,7 @@
 use super::{blocks, describe_figure, replacement};
 use crate::content::catalogue::{Catalogue, Entry};
 use crate::directives::scan::{self, Kind, LocatedError};
+use crate::directives::site::Tab;
 use crate::directives::{discuss, frame, inline, live, own_verdict, races, results};
 use crate::simulation::simulator::Simulator;
 use crate::support::finding::Finding;
@@ -171,7 +172,8 @@ impl Expansion<'_> {
         out.extend(frame::date_note(&manifest.as_of, &catalogue.sources, &self.cited).map(|note| note + "\n\n"));
         match kind {
             PageKind::Discuss => {
-                out += &format!("**Read the debrief:** `cargo learn debrief {}`\n", self.design.number())
+                let name = Tab::Debrief.word(!self.design.predictions.assessed).to_lowercase();
+                out += &format!("**Read the {name}:** `cargo learn debrief {}`\n", self.design.number())
             }
             PageKind::Debrief => {
                 for drill in catalogue

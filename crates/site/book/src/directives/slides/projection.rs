@@ -54,7 +54,7 @@ impl Builder<'_> {
             return Ok(());
         }
         Err(format!(
-            "its note links to “debrief.md{place}”, but the debrief has no such figure or race; {}",
+            "its note links to “debrief.md{place}”, but that page has no such figure or race; {}",
             suggest::available(wanted, targets.iter().map(String::as_str))
         ))
     }

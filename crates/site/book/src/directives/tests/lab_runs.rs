@@ -63,7 +63,7 @@ fn a_comparison_fails_the_build_if_any_seed_refutes_it() {
     assert!(
         page("{{holds 02 p90_hedge < p90_wait}}")
             .unwrap_err()
-            .contains("move it to the debrief")
+            .contains("move it to the essay")
     );
 }
 
