@@ -115,10 +115,12 @@ function showMap() {
   (main.querySelector('.map-note') ?? main.querySelector('.map-list'))?.after(make('p', 'so-far', 'Your progress is saved in this browser only. You can ', tools, '.'));
 }
 
-const lastPage = () => {
-  const { last } = load('dsr.read');
-  return pages.has(last?.page) ? last.page : '';
+// A stored page may have gone. Its folder's first page stands in for it, or else the guide to the book.
+const nearestPage = address => {
+  if (typeof address !== 'string' || !address) return '';
+  return [address, address.replace(/[^/]*$/, 'index.html'), 'how-to-use.html'].find(each => pages.has(each)) ?? '';
 };
+const lastPage = () => nearestPage(load('dsr.read').last?.page);
 
 // A first visit downloads none of home/.
 function showResume() {
@@ -188,4 +190,4 @@ if (entry && end) {
   for (const each of [end, ...main.querySelectorAll('.brief-end')]) watch.observe(each);
 }
 
-export const progress = { LISTS, parse, load, change, listed, lastPage, hasDebated, leavePath, countsAsRead, show, make };
+export const progress = { LISTS, parse, load, change, listed, nearestPage, lastPage, hasDebated, leavePath, countsAsRead, show, make };

@@ -11,8 +11,6 @@ const record = fields => JSON.stringify({ schema: 1, ...fields });
 
 /** @type {Record<string, Record<string, string>>} */
 const PLACES = {
-  page: { 'dsr.read': record({ pages: ['removed.html'], last: { page: 'removed.html', title: 'Removed' } }) },
-  heading: { 'dsr.read': record({ pages: [], last: { page: 'method.html#removed', title: 'Removed' } }) },
   essay: {
     'dsr.essays': record({
       essays: ['99'],
@@ -36,6 +34,37 @@ for (const [place, entries] of Object.entries(PLACES)) {
     await expect(page.locator('.resume .btn')).toHaveText('Open step 2, calculate');
   });
 }
+
+/** What 0.17.0 stored on opening a page. @param {string} page @param {string} title */
+const lastOpened = (page, title) => ({ 'dsr.read': record({ pages: [page], last: { page, title } }) });
+
+for (const [gone, title, heading] of [
+  ['paths.html', 'Paths', 'How to use this workbook'],
+  ['browser.html', 'Working in the browser', 'How to use this workbook'],
+  ['cargo-learn.html', 'Working in the terminal', 'How to use this workbook'],
+  ['instructor/errata-key.html', 'Errata for debriefs and teaching notes', 'Teach'],
+]) {
+  test(`a reader who left off at ${gone} continues at “${heading}”`, async ({ page }) => {
+    await page.addInitScript(storeOnce(lastOpened(gone, title)));
+    await page.goto('index.html');
+    await page.locator('.resume .btn').click();
+    await expect(page.locator('main h1')).toHaveText(heading);
+  });
+}
+
+test('a missing page displaces neither a design in progress nor an essay opened after it', async ({ page }) => {
+  const essay = { page: BRIEF.replace('index', 'debrief'), title: 'A claim', isNext: false, after: 'paths.html' };
+  await page.addInitScript(
+    storeOnce({ ...lastOpened('paths.html', 'Paths'), 'dsr.essays': record({ essays: [], last: essay }) }),
+  );
+  await page.goto('index.html');
+  await expect(page.locator('.resume .btn')).toHaveText('A claim');
+
+  await page.evaluate(text => dsr.store.set('dsr.solved', text), record({ steps: ['01/predict'] }));
+  await page.evaluate(() => dsr.store.remove('dsr.essays'));
+  await page.reload();
+  await expect(page.locator('.resume .btn')).toHaveText('Open step 2, calculate');
+});
 
 test('a path whose saved stop is missing starts again, or continues from the open page', async ({ page }) => {
   await page.addInitScript(storeOnce({ 'dsr.path': 'hour removed.html#removed' }));

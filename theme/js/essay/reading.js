@@ -27,5 +27,5 @@ export const setBookmark = bookmark => progress.change(KEY, [], { last: { ...boo
 export function bookmark() {
   const { last } = progress.load(KEY);
   const isValid = typeof last?.page === 'string' && typeof last.title === 'string' && designOf(last.page);
-  return isValid && [last.after, 'essays.html'].includes(progress.lastPage()) ? last : undefined;
+  return isValid && [progress.nearestPage(last.after), 'essays.html'].includes(progress.lastPage()) ? last : undefined;
 }
