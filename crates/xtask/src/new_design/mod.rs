@@ -156,7 +156,7 @@ pub(crate) fn new_design(session: &Session, input: &str) -> Result<Outcome> {
     let path = session.place.root.join("src/SUMMARY.md");
     let text = workbook::read_text(&path)?;
     let (pages, teaching) = register::summary_lines(&names.number(), &names.title, &names.folder());
-    let instructions = format!("Under # Designs:\n{pages}Under # For instructors:\n{teaching}");
+    let instructions = format!("Under # Designs:\n{pages}Under # Teach:\n{teaching}");
     write_or_explain(
         &session.place,
         &path,

@@ -105,10 +105,13 @@ pub(super) fn summary_lines(number: &str, title: &str, folder: &str) -> (String,
 /// Adds the entries to `SUMMARY.md`, in order of design number.
 pub(super) fn summary(text: &str, number: u32, pages: &str, teaching: &str) -> Option<String> {
     let with_pages = insert(text, "# Designs", number, pages)?;
-    insert(&with_pages, "# For instructors", number, teaching)
+    // A clone may have another name for the part with the teaching notes.
+    let above_notes = text.split_once("/facilitate.md)").map(|(above, _)| above);
+    let part = above_notes.and_then(|above| above.lines().rfind(|line| line.starts_with("# ")));
+    insert(&with_pages, part.map_or("# Teach", str::trim_end), number, teaching)
 }
 
-/// Inserts lines under a heading, before the first design with a higher number or else at the end.
+/// Inserts lines under a heading: among its designs in order of number or, if it has none, at the end.
 fn insert(text: &str, header: &str, number: u32, new: &str) -> Option<String> {
     let mut lines: Vec<&str> = text.lines().collect();
     let begin = lines.iter().position(|l| l.trim_end() == header)? + 1;
@@ -118,8 +121,8 @@ fn insert(text: &str, header: &str, number: u32, new: &str) -> Option<String> {
         .count();
     let end = begin + length;
     let larger = (begin..end).find(|i| number_of(lines[*i]).is_some_and(|n| n > number));
-    // The section ends after its last non-blank line.
-    let last = (begin..end).rev().find(|i| !lines[*i].trim().is_empty());
+    let last_design = (begin..end).rfind(|i| lines[*i].contains("](designs/"));
+    let last = last_design.or_else(|| (begin..end).rfind(|i| !lines[*i].trim().is_empty()));
     let at = larger.or(last.map(|i| i + 1)).unwrap_or(begin);
     if at == begin && larger.is_none() {
         lines.insert(at, "");
@@ -141,7 +144,7 @@ fn number_of(line: &str) -> Option<u32> {
 mod tests {
     use super::*;
 
-    const SUMMARY: &str = "# Summary\n\n# Designs\n\n- [02 Fan-out](designs/02-fan-out/README.md)\n  - [Debrief](designs/02-fan-out/debrief.md)\n- [08 Far](designs/08-far/README.md)\n\n# For instructors\n\n- [Teaching 02 Fan-out](designs/02-fan-out/facilitate.md)\n\n---\n\n[Errata](errata.md)\n";
+    const SUMMARY: &str = "# Summary\n\n# Designs\n\n- [02 Fan-out](designs/02-fan-out/README.md)\n  - [Debrief](designs/02-fan-out/debrief.md)\n- [08 Far](designs/08-far/README.md)\n\n# For instructors\n\n- [Teaching 02 Fan-out](designs/02-fan-out/facilitate.md)\n- [Key](instructor/a-key.md)\n\n---\n\n[Errata](errata.md)\n";
 
     /// A registry with these designs, in this order.
     fn registry_of(folders: &[&str]) -> String {
@@ -174,7 +177,7 @@ mod tests {
         let want = "  - [Debrief](designs/02-fan-out/debrief.md)\n- [04 Storm](designs/04-storm/README.md)\n  - [Evaluate](designs/04-storm/evaluate.md)\n  - [Exercise](designs/04-storm/exercise.md)\n  - [Discuss](designs/04-storm/discuss.md)\n  - [Debrief](designs/04-storm/debrief.md)\n- [08 Far]";
         assert!(out.contains(want), "{out}");
         assert!(
-            out.contains("facilitate.md)\n- [Teaching 04 Storm](designs/04-storm/facilitate.md)\n\n---\n"),
+            out.contains("facilitate.md)\n- [Teaching 04 Storm](designs/04-storm/facilitate.md)\n- [Key]"),
             "{out}"
         );
         let (pages, teaching) = summary_lines("99", "Z", "99-z");
@@ -185,9 +188,9 @@ mod tests {
         );
         assert!(out.contains("debrief.md)\n\n# For instructors\n"), "{out}");
         assert_eq!(summary("# Summary\n", 4, &pages, &teaching), None);
-        let empty = summary("# Designs\n\n# For instructors\n", 4, &pages, &teaching).unwrap();
+        let empty = summary("# Designs\n\n# Teach\n", 4, &pages, &teaching).unwrap();
         assert!(
-            empty.starts_with("# Designs\n\n- [99 Z]") && empty.contains("# For instructors\n\n- [Teaching"),
+            empty.starts_with("# Designs\n\n- [99 Z]") && empty.contains("# Teach\n\n- [Teaching"),
             "{empty}"
         );
     }

@@ -6,7 +6,7 @@ use std::fs;
 const REGISTRY: &str = include_str!("../../../designs/src/lib.rs");
 const FACADE_MANIFEST: &str = include_str!("../../../designs/Cargo.toml");
 
-const SUMMARY: &str = "# Designs\n\n- [02 Fan-out](designs/02-fan-out-search/README.md)\n\n# For instructors\n\n- [Teaching 02](designs/02-fan-out-search/facilitate.md)\n";
+const SUMMARY: &str = "# Designs\n\n- [02 Fan-out](designs/02-fan-out-search/README.md)\n\n# Teach\n\n- [Teaching 02](designs/02-fan-out-search/facilitate.md)\n";
 
 const MEMBERS: &str = "[workspace]\nmembers = [\n    \"crates/terminal/learn\",\n    \"exercises/02-fan-out-search\",\n]\ndefault-members = []\n\
                        [profile.dev.package]\n[profile.wasm.package]\n";
