@@ -55,10 +55,10 @@ const KINDS = [
   /^reviews\/\d/,
   /^reality\/r\d/,
   /^instructor\/.*-key\./,
-  /^instructor\/(?!slides|booklet|verdict-form)/,
+  /^instructor\/(?!index|slides|booklet|verdict-form)/,
   /^(index|introduction)\./,
   /^(second-)?check\./,
-  /^(method|how-to-use|rust-you-need|browser|setup|cargo-learn|scoring|upgrading|own-system-.*|own-workbook|numbers|products|ledger|errata)\./,
+  /^(method|rust-you-need|setup|scoring|upgrading|own-system-.*|own-workbook|numbers|products|ledger|errata)\./,
 ];
 
 /** One of KINDS, the page's place in its design, or its own name. @param {string} path */

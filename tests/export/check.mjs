@@ -38,7 +38,7 @@ function check(ok, fault) {
 /** The reader's pages according to SUMMARY.md, which the exporter does not read. */
 function expectedPages() {
   const summary = readFileSync(new URL('../../src/SUMMARY.md', import.meta.url), 'utf8');
-  const parts = summary.split(/^(?=# |---)/m).filter(part => !/^# (For instructors|Answer keys)/.test(part));
+  const parts = summary.split(/^(?=# |---)/m).filter(part => !part.startsWith('# Teach\n'));
   const paths = [...parts.join('').matchAll(/\]\((.+)\.md\)/g)].map(
     ([, name]) => `${name.replace(/README$/, 'index')}.html`,
   );

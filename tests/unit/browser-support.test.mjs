@@ -7,7 +7,7 @@ const ROOT = new URL('../../', import.meta.url);
 const TOKENS = 'theme/css/tokens.css';
 
 /**
- * Features that are missing from at least one of the minimum browsers in src/browser.md. According to MDN's
+ * Features that are missing from at least one of the minimum browsers in src/how-to-use.md. According to MDN's
  * compatibility data, those minimums come from DecompressionStream and lookbehind (Safari), color-mix() (Chrome) and
  * :has() (Firefox).
  */

@@ -7,11 +7,17 @@ import { BRIEF, tabTo } from '../keyboard.mjs';
 import { PHOTOS } from '../learner.mjs';
 import { expect, test } from '../test.mjs';
 
-const LEARNER_PAGES = readFileSync(`${ROOT}/src/SUMMARY.md`, 'utf8')
-  .split(/^# /m)
-  .filter(part => !/^(For instructors|Answer keys)/.test(part))
-  .flatMap(part => [...part.matchAll(/\]\((.+)\.md\)/g)])
-  .map(([, name]) => `${name.replace('README', 'index')}.html`);
+const PARTS = readFileSync(`${ROOT}/src/SUMMARY.md`, 'utf8').split(/^# /m);
+/** @param {string} part */
+const isForTeaching = part => part.startsWith('Teach\n');
+/** @param {string[]} parts */
+const pagesIn = parts =>
+  parts
+    .flatMap(part => [...part.matchAll(/\]\((.+)\.md\)/g)])
+    .map(([, name]) => `${name.replace('README', 'index')}.html`);
+const LEARNER_PAGES = pagesIn(PARTS.filter(part => !isForTeaching(part)));
+const TEACHING_PAGES = pagesIn(PARTS.filter(isForTeaching));
+const TEACH = 'instructor/index.html';
 
 /** @param {string} name */
 const neighbours = name =>
@@ -22,9 +28,7 @@ test('Previous and Next keep a learner out of the instructor’s pages', () => {
 });
 
 test('Previous and Next visit each of the instructor’s pages in the order of the contents', () => {
-  const summary = readFileSync(`${ROOT}/src/SUMMARY.md`, 'utf8');
-  const part = summary.split('# For instructors')[1].split('\n# ')[0];
-  const pages = [...part.matchAll(/\]\((.*)\.md\)/g)].map(([, name]) => `${name}.html`);
+  const pages = TEACHING_PAGES.filter(name => !name.endsWith('-key.html'));
   expect(pages).toContain('instructor/variants.html');
   expect(pages.slice(0, -1).map(name => neighbours(name)[1])).toEqual(pages.slice(1));
   expect(pages.slice(1).map(name => neighbours(name)[0])).toEqual(pages.slice(0, -1));
@@ -63,7 +67,22 @@ test('“Designs” opens the list, even when progress loads above it', async ({
 test('the top bar leads to the essays, on a phone too', async ({ learner, page }) => {
   const links = page.locator('.bar nav a:visible');
   await page.goto('method.html');
-  await expect(links).toHaveText(['Essays', 'Designs', 'Drills', 'Reviews', 'Building blocks', 'Real systems']);
+  await expect(links).toHaveText([
+    'Essays',
+    'Designs',
+    'Drills',
+    'Reviews',
+    'Building blocks',
+    'Real systems',
+    'Teach',
+  ]);
+  await expect(links.nth(5)).toHaveAttribute('href', 'reality/index.html');
+  await expect(links.nth(6)).toHaveAttribute('href', TEACH);
+  for (const width of [961, 1121, 1249]) {
+    await page.setViewportSize({ width, height: 600 });
+    await expect(links.last()).toHaveText('Teach');
+    await expect(page.locator('#theme-toggle')).toBeInViewport({ ratio: 1 });
+  }
   await page.setViewportSize({ width: 320, height: 600 });
   await expect(page.locator('#contents')).toBeHidden();
   await learner.press('Contents');
@@ -80,14 +99,9 @@ test('the sidebar unfolds only the designs and the current part, and is closed o
   await page.goto('method.html');
   const unfolded = await pagesInSidebar(page);
   expect(unfolded).toContain(`designs/${PHOTOS}/index.html`);
-  expect(unfolded).not.toContainEqual(expect.stringMatching(/instructor|facilitate|glossary/));
+  expect(unfolded.filter(name => /instructor|facilitate|glossary/.test(name ?? ''))).toEqual([TEACH]);
   await page.locator('#contents .part-fold:last-child summary').press('Enter');
   await expect(page.locator('#contents a[data-page="glossary.html"]')).toBeVisible();
-
-  await page.goto('instructor/day.html');
-  const whenTeaching = await pagesInSidebar(page);
-  expect(whenTeaching).toContain('instructor/day.html');
-  expect(whenTeaching).not.toContainEqual(expect.stringMatching(/-key\.html$/));
 
   for (const name of ['index.html', 'introduction.html']) {
     await page.goto(name);
@@ -96,6 +110,20 @@ test('the sidebar unfolds only the designs and the current part, and is closed o
   await page.locator('#contents-toggle').click();
   await expect.poll(() => pagesInSidebar(page)).toHaveLength(unfolded.length);
 });
+
+for (const [entry, ...others] of [TEACHING_PAGES, LEARNER_PAGES.filter(name => name.startsWith('own-system'))]) {
+  test(`${entry} is one entry in the sidebar, and links to all of its pages`, async ({ baseURL, page }) => {
+    const listed = async () => (await pagesInSidebar(page)).filter(name => [entry, ...others].includes(name ?? ''));
+    await page.goto(entry);
+    expect(await listed()).toEqual([entry]);
+    const links = await page
+      .locator('main a:not(.reading-path *)')
+      .evaluateAll(all => all.map(link => /** @type {HTMLAnchorElement} */ (link).href));
+    expect(others.filter(name => !links.includes(baseURL + name))).toEqual([]);
+    await page.goto(others[0]);
+    expect(await listed()).toEqual([entry, others[0]]);
+  });
+}
 
 test('on a wide screen the sidebar starts open, and closes by keyboard', async ({ page }) => {
   await page.goto(BRIEF);

@@ -60,13 +60,13 @@ test('the one-hour path leads through predictions, a goal and a debate to the de
   await expect(page.locator('.design-cards [data-design="04"] .so-far')).toContainText('4 of 5 pages read');
 
   const card = page.locator('[data-path=hour]');
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await expect(card.locator('.path-status')).toHaveText('You have finished this path.');
   await learner.expectAccessible();
   await learner.press('Finished: see your summary', 'link');
   await expect(ending.locator('h1')).toHaveText('You have finished the one-hour path');
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Start again', 'link');
   await expect(bar).toContainText('step 1 of 4');
 });
@@ -74,16 +74,16 @@ test('the one-hour path leads through predictions, a goal and a debate to the de
 test('each path keeps its place, and its card shows it', async ({ learner, page }) => {
   const bar = page.locator('.path-bar');
   await page.setViewportSize({ width: 320, height: 700 });
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Start the on-call path', 'link');
   await expect(bar).toContainText('On-call path, step 1 of 5');
   await page.goto('designs/06-backlogged-pipeline/debrief.html?gate');
   await learner.press('Continue from here');
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Commit your predictions', 'link');
   await expect(bar).toContainText('One-hour path, step 2 of 4');
   await learner.press('Leave path');
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await expect(page.locator('.path-status')).toHaveText(['You are on step 2 of 4.', 'You are on step 2 of 5.']);
   await expect(page.locator('.paths [aria-current=step]')).toHaveText([/^Commit your/, /^06 /]);
   await expect(page.locator('.paths .btn')).toHaveText([/^Continue/, /^Continue/, /^Start/, /^Start/]);
@@ -110,7 +110,7 @@ test('a brief is read without its dossier, on a path or not', async ({ learner, 
 
 test('a path matches its list, survives a detour and is left with one click, from disk', async ({ learner, page }) => {
   const book = `${pathToFileURL(BOOK)}/`;
-  await page.goto(`${book}paths.html`);
+  await page.goto(`${book}how-to-use.html`);
   const problems = await withModules(page, ({ Paths }) => {
     return Paths.ALL.flatMap(({ id, steps }) => {
       const items = [...document.querySelectorAll(`[data-path=${id}] li`)];

@@ -56,7 +56,7 @@ test('the list has every essay, with the claim and reading time on its own page'
     expect(readFileSync(`${BOOK}/${href}`, 'utf8')).toContain(` · ${time} · `);
     expect(hasPicture).toBe(true);
   }
-  for (const name of ['index.html', 'paths.html', 'print.html'])
+  for (const name of ['index.html', 'how-to-use.html', 'print.html'])
     expect(readFileSync(`${BOOK}/${name}`, 'utf8'), name).not.toContain('Electing a new primary doesn');
 });
 
@@ -107,7 +107,7 @@ test('the warm-up ends with a choice between reading essay 04 and solving it fir
   await page.locator('.warm-up-next [data-path]').dispatchEvent('click');
   await expect(page.locator('.path-bar')).toContainText('On-call path, step 2 of 5');
 
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Start with 01 Photo store', 'link');
   await expect(page.locator('h1')).toContainText('Photo store');
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();

@@ -132,7 +132,9 @@ function setUp() {
       ' ',
       link,
       ' ',
-      Paths.current() ? button('Leave path', leavePath, 'link') : make('a', { href: 'paths.html' }, 'Choose a path'),
+      Paths.current()
+        ? button('Leave path', leavePath, 'link')
+        : make('a', { href: 'how-to-use.html#short-paths' }, 'Choose a path'),
     );
     hero?.querySelector('h1 + p')?.after(resume);
   }

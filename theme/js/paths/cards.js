@@ -1,4 +1,4 @@
-// Shows the reader's progress on each path's card in src/paths.md.
+// Shows the reader's progress on each path's card in src/how-to-use.md.
 import { make } from '../common/make.js';
 import * as Paths from './paths.js';
 

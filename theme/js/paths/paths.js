@@ -1,4 +1,4 @@
-// The short paths in src/paths.md, and the reader's place on each. A step can have several stops, each on its own page.
+// The short paths in src/how-to-use.md, and the reader's place on each. A step can have several stops, each on its own page.
 //
 // tests/browser/specs/paths.spec.mjs compares these paths with that page's lists. A link with or inside
 // `data-path="ID"` starts a path, and an empty ID leaves any path (see progress.js).

@@ -9,7 +9,7 @@ import { step } from './step.mjs';
 /** @typedef {Entry & {path: string}} Page */
 
 const isForInstructors = (/** @type {Entry} */ { title, path }) =>
-  path ? /^instructor\/|\/facilitate\.html$/.test(path) : ['For instructors', 'Answer keys'].includes(title);
+  path ? /^instructor\/|\/facilitate\.html$/.test(path) : title === 'Teach';
 
 /** Its claims would give away every design on the book's first pages. */
 const LIST_OF_ESSAYS = 'essays.html';

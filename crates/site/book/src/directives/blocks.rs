@@ -10,6 +10,19 @@ use design_schema::page::Figure;
 pub(super) const WIDE: f64 = 720.0;
 pub(super) const NARROW: f64 = 340.0;
 
+/// `{{teaching-notes}}`: a link to each design's notes, which the sidebar doesn't list.
+pub(super) fn teaching_notes(cx: &Cx<'_>, page: &Page) -> String {
+    let links = cx.catalogue.designs.iter().filter_map(|design| {
+        let source = format!("designs/{}/{}", design.manifest.folder(), Tab::Facilitate.file());
+        let (href, title) = (page.href(cx.site.page(&source)?), escape(&design.manifest.title));
+        Some(format!("<li><a href=\"{href}\">{} {title}</a></li>", design.number()))
+    });
+    format!(
+        "<nav aria-label=\"Teaching notes\"><ul>{}</ul></nav>",
+        String::from_iter(links)
+    )
+}
+
 /// `{{figure 02.architecture Caption.}}`, or `{{figure blocks.raft}}` for a building block.
 pub(super) fn figure(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let (name, caption) = args.split_once(' ').unwrap_or((args, ""));

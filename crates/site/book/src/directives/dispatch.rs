@@ -41,6 +41,8 @@ impl Page {
             ("map", _) => Err("{{map}} takes no arguments; it shows every design".into()),
             ("progress", "") => Ok(blocks::PROGRESS.into()),
             ("progress", _) => Err("{{progress}} takes no arguments; it covers every design".into()),
+            ("teaching-notes", "") => Ok(blocks::teaching_notes(cx, self)),
+            ("teaching-notes", _) => Err("{{teaching-notes}} takes no arguments; it lists every design".into()),
             ("slides", "") => slides::manifest::embed(cx, self),
             ("slides", _) => Err("{{slides}} takes no arguments; it includes every deck".into()),
             ("booklets", "") => booklet::embed(cx, self),

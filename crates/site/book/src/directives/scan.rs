@@ -52,6 +52,7 @@ pub(super) const BLOCK: &[&str] = &[
     "step",
     "steps",
     "task",
+    "teaching-notes",
     "timeline",
     "toy",
     "vote",

@@ -8,8 +8,8 @@ use mdbook_preprocessor::book::{Book, BookItem};
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
-/// The parts of `SUMMARY.md` that learners don't read.
-const INSTRUCTOR_PARTS: [&str; 2] = ["For instructors", "Answer keys"];
+/// The part of `SUMMARY.md` that learners don't read.
+const INSTRUCTOR_PART: &str = "Teach";
 
 /// The pages of a design.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -87,7 +87,7 @@ pub(crate) struct Page {
     pub lists_essays: bool,
     /// Whether it is an answer key: `instructor/…-key.md`.
     pub key: bool,
-    /// Whether it is in `instructor/`, or in one of the [`INSTRUCTOR_PARTS`].
+    /// Whether it is in `instructor/`, or in the [`INSTRUCTOR_PART`].
     for_instructors: bool,
     /// The number of `{{guess}}` directives.
     pub guesses: usize,
@@ -217,7 +217,7 @@ impl Site {
         let mut in_instructor_part = false;
         for item in book.iter() {
             if let BookItem::PartTitle(title) = item {
-                in_instructor_part = INSTRUCTOR_PARTS.contains(&title.as_str());
+                in_instructor_part = title == INSTRUCTOR_PART;
             }
             let BookItem::Chapter(chapter) = item else { continue };
             let Some(source) = &chapter.source_path else { continue };

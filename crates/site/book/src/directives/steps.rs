@@ -71,7 +71,7 @@ pub(super) fn setup(cx: &Cx<'_>, page: &Page, number: &str) -> Result<String, St
         slug = manifest.slug,
         evaluate = link(&format!("designs/{}/evaluate.html", manifest.folder())),
         primer = link("rust-you-need.html"),
-        browser = link("browser.html"),
+        how_to_use = link("how-to-use.html"),
         setup = link("setup.html"),
     );
     // A directive must expand to one line, so that later errors keep their line numbers.
