@@ -50,13 +50,13 @@ test('“Solve a design” leads through a prediction, a goal and a debate to th
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
 
   const card = page.locator('[data-path=hour]');
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await expect(card.locator('.path-status')).toHaveText('You have finished this path.');
   await learner.expectAccessible();
   await learner.press('Finished: see your summary', 'link');
   await expect(ending.locator('h1')).toHaveText(title);
   expect(await page.evaluate(() => dsr.store.get('dsr.path'))).toBeNull();
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Start again', 'link');
   await expect(bar).toContainText('step 1 of 5');
 });
@@ -64,16 +64,16 @@ test('“Solve a design” leads through a prediction, a goal and a debate to th
 test('each path keeps its place, and its card shows it', async ({ learner, page }) => {
   const bar = page.locator('.path-bar');
   await page.setViewportSize({ width: 320, height: 700 });
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Start the on-call path', 'link');
   await expect(bar).toContainText('On-call path, step 1 of 5');
   await page.goto('designs/06-backlogged-pipeline/debrief.html?gate');
   await learner.press('Continue from here');
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await learner.press('Make one prediction', 'link');
   await expect(bar).toContainText('Short version of 04, step 2 of 5');
   await learner.press('Whole design', 'link');
-  await page.goto('paths.html');
+  await page.goto('how-to-use.html');
   await expect(page.locator('.path-status')).toHaveText(['You are on step 2 of 5.', 'You are on step 2 of 5.']);
   await expect(page.locator('.paths [aria-current=step]')).toHaveText([/^Make one/, /^06 /]);
   await expect(page.locator('.paths .btn')).toHaveText([/^Continue/, /^Continue/, /^Start/, /^Start/]);
@@ -100,7 +100,7 @@ test('a brief is read without its dossier, on a path or not', async ({ learner, 
 
 test('a path matches its list, survives a detour and is left with one click, from disk', async ({ learner, page }) => {
   const book = `${pathToFileURL(BOOK)}/`;
-  await page.goto(`${book}paths.html`);
+  await page.goto(`${book}how-to-use.html`);
   const problems = await withModules(page, ({ Paths }) => {
     return Paths.LISTED.flatMap(path => {
       const items = [...document.querySelectorAll(`[data-path=${path.id}] li`)];
