@@ -9,7 +9,7 @@ import { FILES, KINDS, identify, tallies } from '../../theme/js/answers/kinds.js
 import { store } from '../../theme/js/common/store.js';
 
 /** The kinds that no release has written yet. @type {string[]} */
-const UNRELEASED = [];
+const UNRELEASED = ['dsr.show.short.NN', 'dsr.short-fix'];
 
 const at = path => new URL(`../../${path}`, import.meta.url);
 const read = path => readFileSync(at(path), 'utf8');

@@ -12,7 +12,7 @@ pub(super) fn cards(cx: &Cx<'_>, page: &Page) -> Result<String, String> {
     let items: String = designs.map(|design| card(cx, page, design)).collect::<Result<_, _>>()?;
     Ok(format!(
         "<ol class=\"design-cards\">{items}</ol>\
-         <p class=\"map-note\">A short version has one prediction and one fix. Every brief also leads to the whole design.</p>"
+         <p class=\"map-note\">Times are for self-study. Every brief also leads to the whole design, which takes about two hours.</p>"
     ))
 }
 
