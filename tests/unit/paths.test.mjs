@@ -93,13 +93,22 @@ test('a short version replaces the active path only once the reader goes past it
   assert.equal(Paths.placeOn(ON_CALL)?.address, BACKLOG);
 });
 
-test('a short version on the active path moves the reader along that path', () => {
-  const folder = '15-data-rollout';
+test('a short version moves the reader along the active path, unless it is far ahead', () => {
   placeAfter(BACKLOG);
-  Paths.recordVisit(`designs/${folder}/index.html`, folder);
-  assert.equal(store.get('dsr.path'), `on-call ${BACKLOG}`);
-  Paths.recordVisit(`designs/${folder}/evaluate.html`, folder);
-  assert.equal(store.get('dsr.path'), `on-call designs/${folder}/evaluate.html`);
+  const debate = BACKLOG.replace('index', 'discuss');
+  Paths.recordVisit(debate, '06-backlogged-pipeline');
+  assert.equal(store.get('dsr.path'), `on-call ${debate}`);
+  const later = 'designs/15-data-rollout/evaluate.html';
+  Paths.recordVisit(later, '15-data-rollout');
+  assert.equal(store.get('dsr.path'), `short-15 ${later}`);
+  assert.equal(Paths.placeOn(ON_CALL)?.address, debate);
+});
+
+test('going back to the essay of a finished short version doesn’t start it again', () => {
+  Paths.recordVisit(retries('debrief'), '04-retry-storm');
+  Paths.finish('hour');
+  Paths.recordVisit(retries('debrief'), '04-retry-storm');
+  assert.equal(store.get('dsr.path'), null);
 });
 
 test('the place at a fix is whichever way of doing it the reader opened last', () => {

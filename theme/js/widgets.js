@@ -78,6 +78,7 @@ class Lab extends HTMLElement {
     this.box.append(this.locked);
     // Whoever follows an address to a run sees why it does not show yet.
     if (/^#(.*&)?lab=/.test(location.hash)) requestAnimationFrame(() => this.scrollIntoView());
+    document.addEventListener('dsr:short-prediction', () => hasPredicted(this.number) && this.unlock());
     document.addEventListener('dsr:commit', e => {
       if (e.detail.design === this.number && !sheet?.awaitsVerdict()) this.unlock();
     });

@@ -18,6 +18,7 @@ test('“Solve a design” leads through a prediction, a goal and a debate to th
   await bar.getByText('Next: Fix it without code').click();
   await expect(bar).toContainText('Skip to: Take a side');
   await expect(bar.getByRole('link', { name: 'Use Rust' })).toHaveAttribute('href', /exercise\.html\?short$/);
+  await expect(page.locator('main h1')).toHaveText(/^Fix: /);
   await expect(page.locator('.goal-status')).toContainText('targets met');
   for (const [name, stop] of Object.entries({ 'Retry budget': '1', 'Initial backoff': '5', 'Queue size': '1' }))
     await page.getByRole('slider', { name, exact: true }).fill(stop);

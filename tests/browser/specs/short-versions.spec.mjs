@@ -63,8 +63,10 @@ test('a short version in code ends in an achievement, and the whole design then 
   await learner.expectAccessible();
   expect(await learner.run(stepOf(CACHE, 'operate').solution)).toBe('passes');
   await expect(page.locator('.workspace-price')).toContainText('rejects');
+  await expect(learner.badge).toHaveText('Solved');
   await expect(page.locator('.claim-panel')).toBeHidden();
-  expect((await learner.export()).files['.learn/progress.toml']).not.toContain('shown_anyway = true');
+  const { zip, files } = await learner.export();
+  expect(files['.learn/progress.toml']).toContain('shown_anyway = false\nshort_version = true');
   await page.locator('.workspace.current .workspace-next a').click();
   await expect(page.locator('.prompt:visible')).toHaveCount(0);
   await voteAndFinish(page);
@@ -78,11 +80,17 @@ test('a short version in code ends in an achievement, and the whole design then 
   await page.goto('index.html');
   await expect(page.locator('.resume')).toContainText('Start a new design');
   await cardOf(page, CACHE).click();
-  await page.locator('.brief-end .btn:not(.quiet)').click();
+  await expect(page.locator('.step-list [data-status=solved]')).toContainText('Operate');
+  await page.locator('.tabs').getByText('Predict').click();
   await expect(page.locator('.question.current')).toContainText('1. In steady state');
   await expect(page.getByRole('button', { name: 'Question 5, miss' })).toBeVisible();
   await page.goto(`designs/${CACHE}/evaluate.html?short`);
   await expect(page.locator('.guide-body')).toContainText('You found the cause');
+
+  await page.evaluate(() => localStorage.clear());
+  await learner.importOnYourData(zip);
+  await page.goto(`designs/${CACHE}/debrief.html?gate`);
+  await expect(page.locator('.gate[data-essay]')).toHaveAttribute('open');
 });
 
 test('on a phone, a race takes the place of the code, and the next design remembers that', async ({
@@ -112,12 +120,20 @@ test('the same answer in the whole worksheet opens nothing, and nor does skippin
   await page.goto(`designs/${CACHE}/evaluate.html#question-05-four_served`);
   await predict(page);
   await expect(page.locator('.lab-locked')).toBeVisible();
+  await page.goto(`designs/${CACHE}/evaluate.html?short`);
+  await expect(page.getByText('gives away this design’s other predictions')).toBeVisible();
   await page.goto(`designs/${CACHE}/evaluate.html?short=no-code`);
   await expect(page.locator('.lab-locked a')).toHaveAttribute('href', 'evaluate.html?short');
   await page.goto(`designs/${CACHE}/discuss.html?short`);
   await expect(page.locator('.debate')).toBeHidden();
   await page.locator('.path-bar').getByText('Skip to: Read the essay').click();
   await expect(page.locator('.gate[data-essay]')).not.toHaveAttribute('open');
+  await page.locator('.path-bar').getByText('Finish').click();
+  await expect(page.locator('.path-ending h1')).toContainText('You have reached the end of');
+
+  await page.goto(`designs/${CACHE}/evaluate.html?short`);
+  await page.getByRole('button', { name: 'Continue with the short version' }).click();
+  await expect(page.locator('.path-bar')).toContainText('Next: Fix it');
 });
 
 test('the whole design is one click away, and choosing it leaves the path', async ({ learner, page }) => {
@@ -151,6 +167,7 @@ test('a class, the room and the whole course get the whole design by default', a
 
   await page.goto('index.html?class');
   await expect(cardOf(page, CACHE)).toContainText('1 h 30 min');
+  await expect(page.locator('.first-design .btn')).toHaveAttribute('href', /index\.html$/);
   await cardOf(page, CACHE).click();
   await expect(first).toHaveText('Start the whole design');
 });

@@ -1,5 +1,6 @@
 // Turns the stored answers into the files that `cargo learn export` writes.
 import { store } from '../common/store.js';
+import { hasShortPrediction } from '../worksheets/gates.js';
 import { isCommitted } from '../worksheets/gates.js';
 import * as Designs from './designs.js';
 import * as Downloads from './downloads.js';
@@ -36,6 +37,7 @@ const hasWorksheet = design => design.folder !== Designs.DRILLS;
 function designProgress(design) {
   const worksheet = Designs.storedWorksheet(design);
   const table = { shown_anyway: ['lab', 'debrief'].some(page => store.get(`dsr.show.${page}.${design.number}`)) };
+  if (hasShortPrediction(design.number)) Object.assign(table, { short_version: true });
   if (!worksheet?.committed) return table;
   const first = Object.fromEntries(Object.entries(worksheet.answers).map(([id, answer]) => [id, answer.first]));
   return { ...table, committed: Records.timestamp(worksheet.committed), first };

@@ -141,7 +141,9 @@ class Reader {
     for (const step of design.steps) await this.step(step, histories, claims?.[step.kind]);
     for (const rules of RULES.filter(({ file }) => Boolean(file.inDrills) === (design.folder === Designs.DRILLS)))
       await this.records(rules, design, histories);
-    if (this.progress.designs?.[design.folder]?.shown_anyway) this.entries.push([`dsr.show.lab.${design.number}`, '1']);
+    const { shown_anyway, short_version } = this.progress.designs?.[design.folder] ?? {};
+    if (shown_anyway) this.entries.push([`dsr.show.lab.${design.number}`, '1']);
+    if (short_version) this.entries.push([`dsr.show.short.${design.number}`, '1']);
   }
 
   /** Reports what the page can't use. */

@@ -1,6 +1,7 @@
 // The status of a step's current text. A pass by any other text doesn't count here, whereas the sidebar counts every
 // step that has ever passed, as the terminal does.
 import { store } from '../common/store.js';
+import { shortView } from '../short-version/view.js';
 import * as Designs from './designs.js';
 import * as Drafts from './drafts.js';
 import * as Records from './records.js';
@@ -29,8 +30,9 @@ export function of(step) {
   return isPassing(step, passing) ? 'solved' : 'unjudged';
 }
 
-/** @param {ExerciseStep} step */
-export const isClaimDue = step => Boolean(step.claim) && of(step) === 'solved' && !Records.step(step.id).claim;
+/** A short version has no claim. @param {ExerciseStep} step */
+export const isClaimDue = step =>
+  !shortView && Boolean(step.claim) && of(step) === 'solved' && !Records.step(step.id).claim;
 
 /** @param {ExerciseStep} step */
 export function label(step) {

@@ -73,7 +73,10 @@ interface StoredValue extends Partial<StoredStep> {
 /** progress.toml or claims.toml, before validation. */
 interface RecordFile {
   steps?: Record<string, unknown>;
-  designs?: Record<string, { committed?: unknown; first?: Record<string, number[]>; shown_anyway?: unknown }>;
+  designs?: Record<
+    string,
+    { committed?: unknown; first?: Record<string, number[]>; shown_anyway?: unknown; short_version?: unknown }
+  >;
   claims?: Record<string, unknown>;
 }
 

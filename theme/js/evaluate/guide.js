@@ -119,6 +119,7 @@ export class WorksheetGuide {
   #commit(id) {
     const waiting = this.#predictions.filter(each => !this.#isRevealed(each));
     if (!this.worksheet.commitAnswer(id)) return;
+    if (shortView) recordShortPrediction(this.worksheet.number);
     this.worksheet.message.hidden = true;
     // The question's own result comes first, then any that were waiting for it.
     const revealed = waiting.filter(each => this.#isRevealed(each)).map(each => each.id);
@@ -160,7 +161,7 @@ export class WorksheetGuide {
     const current = this.#find(this.#screen);
     const shown = this.#screen === VERDICT ? worksheet.form.querySelector('.verdict') : current?.fields.el;
     for (const group of worksheet.form.querySelectorAll('fieldset')) group.classList.toggle('current', group === shown);
-    if (shortView && current?.isCommitted) recordShortPrediction(worksheet.number);
+    if (shortView && worksheet.sheet.committed) recordShortPrediction(worksheet.number);
     if (current) this.#renderPrediction(current);
     else if (this.#screen === SCORE) this.#renderScore();
     else this.#renderVerdict();
@@ -234,6 +235,16 @@ export class WorksheetGuide {
     );
   }
 
+  /** For a reader who answered the short version's question in the whole worksheet, and so has had no warning. */
+  #consent() {
+    const note = this.#spoilerNote();
+    const proceed = () => {
+      recordShortPrediction(this.worksheet.number);
+      this.go();
+    };
+    return note ? [note, this.#actions('Continue with the short version', proceed)] : [];
+  }
+
   /** Says why “Next” leads to an earlier question, if it does. @param {Prediction} current */
   #returnNote(current) {
     const next = this.#find(this.#nextScreen());
@@ -265,7 +276,11 @@ export class WorksheetGuide {
       this.#picture.replaceChildren(make('div', { className: 'guide-diagram' }, diagram));
       this.#body.replaceChildren(
         ...(prediction.isCommitted
-          ? [make('p', {}, `You committed ${prediction.intervalText}.`), this.#next(prediction, note) || note]
+          ? [
+              make('p', {}, `You committed ${prediction.intervalText}.`),
+              this.#next(prediction, note) || note,
+              ...this.#consent(),
+            ]
           : [
               this.#spoilerNote(),
               this.#actions(wait ? 'Commit and continue' : 'Commit and see the result', () => this.#commit(id), note),
@@ -282,6 +297,7 @@ export class WorksheetGuide {
       ...(prediction.isSettled
         ? [explanation(prediction), this.#next(prediction, labLink)]
         : [mechanisms(prediction, key => this.#choose(prediction, key))]),
+      ...this.#consent(),
       make('details', { hidden: !question.notes.length }, make('summary', {}, 'Numbers and definitions'), this.#notes),
     );
     document.dispatchEvent(new Event('dsr:table'));

@@ -14,7 +14,12 @@ function setUp() {
   const results = document.querySelector('.worksheet-results');
   // The printed book has worksheets, but no results.
   if (!results) return;
-  if (shortView && isWithoutCode) return;
+  if (shortView && isWithoutCode) {
+    // This stop has only the lab's goal, and the page's usual heading would suggest that the reader hadn't moved on.
+    const heading = document.querySelector('main h1 a');
+    heading?.replaceChildren(heading.textContent.replace(/^Predict/, 'Fix'));
+    return;
+  }
 
   if (!worksheet.data.assessed) foldOptionalFields(worksheet);
   const guide = new WorksheetGuide(worksheet, JSON.parse(results.textContent));

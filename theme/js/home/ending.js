@@ -100,9 +100,10 @@ export function render(path, started, fallback, own) {
   const designs = started.filter(({ folder }) => pages.includes(`designs/${folder}/index.html`));
   const done = achievements(pages, designs);
   const task = (own ? ShortEnding.nextTask(own.number) : nextTask(path)) ?? fallback;
+  const verb = own && !progress.hasFinishedShort(own.number) ? 'reached the end of' : 'finished';
   const title = own ? ` ${own.title}` : '';
   return [
-    make('h1', { tabIndex: -1 }, `You have finished the ${path.name.toLowerCase()}${title}`),
+    make('h1', { tabIndex: -1 }, `You have ${verb} the ${path.name.toLowerCase()}${title}`),
     done.length ? part('What you did', make('ul', {}, ...done)) : '',
     own ? part('The whole design', ...ShortEnding.remainingSteps(own)) : lessonsOf(path, designs),
     part('Next', make('p', {}, task.why), make('a', { className: 'btn', href: task.href }, task.label)),

@@ -20,7 +20,7 @@ const isAttempted = id =>
   store.hasContent(Records.keyOf('draft', id)) || Records.attempts(id) > 0 || Records.wasSolved(id);
 
 /** @param {string} number */
-const hasPredicted = number => isCommitted(number) || Records.wasSolved(`${number}/predict`);
+const hasFinishedWorksheet = number => isCommitted(number) || Records.wasSolved(`${number}/predict`);
 /** @param {string} number */
 const hasWorksheet = number => store.hasContent(`dsr.worksheet.${number}`);
 
@@ -39,7 +39,7 @@ function inDesign(design) {
   const { number, folder, steps } = design;
   const [base, task] = [`designs/${folder}/`, taskIn(design)];
   if (stoppedAfterShort(number)) return undefined;
-  if (!hasPredicted(number))
+  if (!hasFinishedWorksheet(number))
     return task(`${hasWorksheet(number) ? 'Continue' : 'Make'} your predictions`, `evaluate.html#worksheet-${number}`);
   // Someone who went straight on to the debrief has chosen to skip the code.
   const hasCode = steps.some(({ id, kind }) => kind !== 'predict' && isAttempted(id));
@@ -74,7 +74,7 @@ function unfinishedWork(started, drills) {
   for (const design of started) {
     const { number, folder, steps } = design;
     const task = taskIn(design);
-    if (hasWorksheet(number) && !hasPredicted(number)) work.set(`${number}/predict`, inDesign(design));
+    if (hasWorksheet(number) && !hasFinishedWorksheet(number)) work.set(`${number}/predict`, inDesign(design));
     for (const [index, { id, kind }] of steps.entries())
       if (kind !== 'predict' && isOpen(id))
         work.set(id, task(`Finish step ${index + 1}, ${kind}`, `exercise.html#workspace-${kind}`));
@@ -95,7 +95,7 @@ function unfinishedWork(started, drills) {
 function resumable(started, drills, last) {
   const work = unfinishedWork(started, drills);
   // Someone who is working through a design continues it, rather than returning to a step that they gave up on.
-  const inProgress = started.filter(({ number }) => hasPredicted(number));
+  const inProgress = started.filter(({ number }) => hasFinishedWorksheet(number));
   return [
     ...Recent.list().flatMap(
       id => work.get(id) ?? inProgress.filter(({ number }) => id.startsWith(number)).map(inDesign),

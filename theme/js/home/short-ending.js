@@ -14,7 +14,10 @@ export function remainingSteps({ number, folder, steps }) {
       return make('li', {}, link, `: ${PURPOSES[kind]}`);
     });
   if (!items.length) return [make('p', {}, 'You have solved every step.')];
-  return [make('p', {}, 'These steps remain, in any order. A course may grade them.'), make('ul', {}, ...items)];
+  return [
+    make('p', {}, 'These steps remain, in any order. If you are taking a course, it may grade them.'),
+    make('ul', {}, ...items),
+  ];
 }
 
 /** @type {Record<string, string>} */

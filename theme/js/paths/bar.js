@@ -77,9 +77,11 @@ function actions(path, opened) {
 /** @param {ShownPath} path */
 function barOf(path) {
   const { id, name, stop, opened } = path;
+  // Every short version has the same titles.
+  const design = !path.folder && stop.kind && stop.kind !== 'brief' ? ` (${/\d\d/.exec(stop.address)?.[0]})` : '';
   const back = [
     opened ? button('Continue from here', () => update(() => Paths.moveTo(id, Here.address)), 'link') : '',
-    link(stop.href, `Back to: ${stop.title}`, { className: 'btn' }),
+    link(stop.href, `Back to: ${stop.title}${design}`, { className: 'btn' }),
   ];
   return make(
     'nav',

@@ -38,7 +38,7 @@ export function available(pages, pathId) {
   if (pages.length < 2) return pages;
   const own = pages.filter(({ kind }) => kind === 'code' || kind === shortVersion?.withoutCode);
   // “Solve a design” promises that no code is needed.
-  const preferred = store.get(PREFERRED_FIX) ?? (pathId === 'hour' ? NO_CODE : 'code');
+  const preferred = pathId === 'hour' ? NO_CODE : store.get(PREFERRED_FIX);
   return preferred === NO_CODE ? own.toReversed() : own;
 }
 

@@ -127,25 +127,39 @@ const active = () => find(({ id }) => id === store.get(ACTIVE)?.split(' ')[0]);
 /** @param {Stop} stop */
 const isFix = ({ address, kind }) => address.endsWith('/exercise.html') || kind === 'goal' || kind === 'race';
 
+/** @param {Stop[]} stops @param {Stop} from @param {Stop} to */
+const skipsOnlyFixes = (stops, from, to) =>
+  stops.filter(({ position }) => position > from.position && position < to.position).every(isFix);
+
+/**
+ * Whether a short version's page is off this path, or so far ahead on it that moving there would cost the reader their
+ * place.
+ * @param {Path} path @param {string} [address] @param {string} [folder]
+ */
+function leaves(path, address, folder) {
+  const stops = stopsOf(path);
+  const [saved, opened] = [placeOn(path), stops.find(stop => stop.address === address)];
+  if (!opened) return true;
+  if (!saved || opened.kind === 'brief' || saved.address.startsWith(`designs/${folder}/`)) return false;
+  return !skipsOnlyFixes(stops, saved, opened);
+}
+
 /**
  * Whether opening a stop moves the reader there. They may skip a fix, but otherwise looking back or ahead doesn't move
  * them. Past the brief, a short version's own view is more than a look, because only its buttons lead there.
  * @param {Stop[]} stops @param {Stop} from @param {Stop} to @param {boolean} isShortView
  */
-function movesTo(stops, from, to, isShortView) {
-  const skipped = stops.filter(({ position }) => position > from.position && position < to.position);
-  return to.position >= from.position && (skipped.every(isFix) || (isShortView && to.kind !== 'brief'));
-}
+const movesTo = (stops, from, to, isShortView) =>
+  to.position >= from.position && (skipsOnlyFixes(stops, from, to) || (isShortView && to.kind !== 'brief'));
 
 /**
  * The path to show, if any, and the reader's place on it.
  * @param {string} [address] The open page's, as a stop.
- * @param {string} [folder] The design whose short version is open. It is the path, unless the active one includes it.
+ * @param {string} [folder] The design whose short version is open. It is the path, unless it is on the active one.
  */
 export function current(address, folder) {
-  const isOnPath = (/** @type {Path} */ path) => stopsOf(path).some(stop => stop.address === address);
   let path = active();
-  if (folder && !(path && isOnPath(path))) path = shortPath(folder);
+  if (folder && (!path || leaves(path, address, folder))) path = shortPath(folder);
   if (!path) return undefined;
   const stops = stopsOf(path);
   const [saved, opened] = [placeOn(path), stops.find(stop => stop.address === address)];
@@ -171,14 +185,16 @@ export function moveTo(id, address) {
 /** @param {string} address @param {string} [folder] As for `current`. */
 export function recordVisit(address, folder) {
   const path = current(address, folder);
-  // A look at a brief doesn't start its short version, or leave the path that the reader is on.
-  if (path && (path.id === active()?.id || path.opened?.kind !== 'brief')) moveTo(path.id, path.stop.address);
+  if (!path) return;
+  // Neither a look at a brief nor a return to a finished essay starts a short version, or leaves the active path.
+  const isLook = path.opened?.kind === 'brief' || (!path.next.length && isFinished(path));
+  if (path.id === active()?.id || !isLook) moveTo(path.id, path.stop.address);
 }
 
-/** @param {string} id The active path's. */
+/** @param {string} id */
 export function finish(id) {
   savePlace(id, FINISHED);
-  store.remove(ACTIVE);
+  if (id === active()?.id) store.remove(ACTIVE);
 }
 
 /** The fragment at which the front page shows a path's ending. @param {string} id */

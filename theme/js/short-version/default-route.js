@@ -4,9 +4,13 @@ import { progress } from '../progress.js';
 import { hasShortPrediction, isCommitted, spoilers } from '../worksheets/gates.js';
 import { shortVersion, shortView } from './view.js';
 
+const isInClass = spoilers.isClassView() || 'room' in document.documentElement.dataset;
+
+/** @param {Element} link */
+const leadToBrief = link => link.setAttribute('href', link.getAttribute('href')?.split('?')[0] ?? '');
+
 /** @param {string} number */
 function needsWholeDesign(number) {
-  const isInClass = spoilers.isClassView() || 'room' in document.documentElement.dataset;
   const hasBegunShort = hasShortPrediction(number) || store.get('dsr.path')?.includes(` designs/${number}-`);
   const hasBegunWhole = isCommitted(number) || (store.hasContent(`dsr.worksheet.${number}`) && !hasBegunShort);
   return isInClass || hasBegunWhole || progress.hasFinishedShort(number);
@@ -15,9 +19,14 @@ function needsWholeDesign(number) {
 for (const card of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-whole-time]'))) {
   const link = card.querySelector('h3 a');
   if (!link || !needsWholeDesign(card.dataset.design ?? '')) continue;
-  link.setAttribute('href', link.getAttribute('href')?.split('?')[0] ?? '');
-  card.querySelector('.card-facts > :last-child')?.replaceChildren(card.dataset.wholeTime ?? '');
+  leadToBrief(link);
+  // They have read the brief, and this page lists the steps that remain.
+  if (!isInClass && progress.hasFinishedShort(card.dataset.design ?? ''))
+    link.setAttribute('href', link.getAttribute('href')?.replace('index.', 'exercise.') ?? '');
+  card.querySelector('.card-facts > :last-child')?.replaceChildren(`Whole: ${card.dataset.wholeTime}`);
 }
+
+if (isInClass) document.querySelectorAll('.hero a[href$="?short"]').forEach(leadToBrief);
 
 const [short, whole] = document.querySelectorAll('.brief-end .route');
 const asksForWhole = new URLSearchParams(location.search).has('whole');

@@ -41,11 +41,13 @@ const shortKeyOf = number => `dsr.show.short.${number}`;
 /** Answering the same question in the whole worksheet doesn't count, because the reader wasn't warned. @param {string} number */
 export const hasShortPrediction = number => store.get(shortKeyOf(number)) === '1';
 
+const announceShortPrediction = () => document.dispatchEvent(new Event('dsr:short-prediction'));
+
 /** @param {string} number */
 export function recordShortPrediction(number) {
   if (hasShortPrediction(number)) return;
   store.set(shortKeyOf(number), '1');
-  document.dispatchEvent(new Event('dsr:short-prediction'));
+  announceShortPrediction();
 }
 
 /** Whether the reader has made the predictions that open a design's lab, examples and essay. @param {string} number */
@@ -113,6 +115,7 @@ for (const gate of gates()) {
   if ('assessed' in gate.dataset) ignoreFragments(gate, () => isUnlocked(gate) || store.get(key) === '1');
 }
 addEventListener('storage', e => {
+  if (e.key?.startsWith(shortKeyOf(''))) announceShortPrediction();
   const number = /^dsr\.worksheet\.(\w+)$/.exec(e.key ?? '')?.[1];
   if (!number || !isCommitted(number)) return;
   if (announced.has(number)) openGates(number);

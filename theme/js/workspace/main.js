@@ -14,6 +14,7 @@ import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
 import { shortView } from '../short-version/view.js';
+import { hasPredicted } from '../worksheets/gates.js';
 import * as Dom from './dom.js';
 import { revealWhenSolved } from './hidden-task.js';
 import { StepNavigation } from './navigation.js';
@@ -78,7 +79,7 @@ function setUp() {
         codingSteps.set(section, codingStep);
         codingStep.mount();
         codingStep.setOpen(section === navigation.current);
-        if (shortView) codingStep.showFirstResult();
+        if (shortView && hasPredicted(section.design)) codingStep.showFirstResult();
       }
       document.dispatchEvent(new Event('dsr:table'));
       void AnswerExport.prepare();

@@ -218,7 +218,7 @@ fn may_show_results(session: &Session, entry: &Entry) -> Result<bool> {
     let record = session.store.read()?.design(&entry.folder);
     // An unreadable worksheet counts as uncommitted; `confirm_spoiler` explains the error.
     let committed = || WorksheetFile::read(&session.workspace, entry).is_ok_and(|disk| disk.committed());
-    Ok(record.shown_anyway || record.committed.is_some() || committed())
+    Ok(record.shown_anyway || record.short_version || record.committed.is_some() || committed())
 }
 
 /// The line to print below a suggested `lab` or `replay` command. Empty if the command works as it is.

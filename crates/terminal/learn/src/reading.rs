@@ -11,7 +11,7 @@ pub(crate) use workbook::pages::PageKind;
 use crate::check::Session;
 use crate::worksheet::with_unit;
 use crate::{packed, page, pager};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use cli_support::term::Term;
 use cli_support::{Outcome, files};
 use design_schema::manifest::ever;
@@ -19,7 +19,7 @@ use judge::worksheet::Sheet;
 use layout::Layout;
 use std::collections::BTreeMap;
 use std::path::Path;
-use workbook::pages::{Block, Fold, Page};
+use workbook::pages::{Block, Fold, Page, Requirement};
 use workbook::worksheet::{WorksheetFile, first_commits};
 
 /// The width of redirected output, which is usually read in a pager.
@@ -39,6 +39,9 @@ pub(crate) struct Args {
     /// Show the page even if it gives away something that you have not finished
     #[arg(long)]
     anyway: bool,
+    /// Take the design's short version, which opens its pages without the rest of the worksheet or the other steps
+    #[arg(long)]
+    short: bool,
 }
 
 /// A page, and what it needs to know about the learner.
@@ -113,9 +116,26 @@ impl Reading {
     }
 }
 
+fn take_short_version(session: &Session, design: usize) -> Result<()> {
+    let entry = &session.catalogue.entries[design];
+    let debrief = load(session, &PageKind::Debrief.file(&entry.folder))?;
+    ensure!(
+        !debrief.requires.contains(&Requirement::Verdict),
+        "design {} is assessed, so it has no short version; leave out --short",
+        entry.number()
+    );
+    session
+        .store
+        .update(|p| p.design_mut(&entry.folder).short_version = true)?;
+    Ok(())
+}
+
 /// `cargo learn debrief` and `cargo learn discuss`.
 pub(crate) fn read(session: &Session, kind: PageKind, args: &Args) -> Result<Outcome> {
     let design = session.target(&args.target)?.design();
+    if args.short {
+        take_short_version(session, design)?;
+    }
     let mut reading = Reading::open(session, design, kind)?;
     // Report a wrong name before asking anything.
     args.show.as_deref().map(|name| reading.fold(name)).transpose()?;

@@ -110,6 +110,9 @@ pub struct DesignRecord {
     pub committed: Option<String>,
     /// The learner chose to see results before committing.
     pub shown_anyway: bool,
+    /// The learner took the short version, which opens the design's pages and results.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub short_version: bool,
     /// The first commit for each question, stored here so that it survives replacing the worksheet.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
     pub first: BTreeMap<String, [f64; 2]>,

@@ -23,6 +23,7 @@ fn routes(worksheet: &str, design: &Entry) -> String {
         return format!("<p><a class=\"btn\" href=\"{whole}\">Make your first prediction</a></p>");
     };
     let ways = match short.without_code {
+        Some("race") => "in Rust or play a puzzle without code",
         Some(_) => "with or without code",
         None => "in a few lines of Rust",
     };

@@ -34,7 +34,7 @@ pub(super) fn render(cx: &Cx<'_>, page: &Page, design: &Entry) -> String {
         .page(&format!("designs/{}/exercise.md", design.manifest.folder()));
     let exercise = exercise.map(|exercise| {
         format!(
-            "<a class=\"btn quiet\" href=\"{}\">Try design {number}’s exercise</a> ",
+            "<a class=\"btn quiet in-whole\" href=\"{}\">Try design {number}’s exercise</a> ",
             page.href(exercise)
         )
     });

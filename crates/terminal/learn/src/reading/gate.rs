@@ -43,7 +43,9 @@ impl Gate {
             Requirement::Step(kind) => was_solved(format!("{}/{kind}", entry.folder)),
             Requirement::Drill(number) => was_solved(drills::key(number)),
         };
-        let unmet = requires.iter().filter(|requirement| !is_met(requirement));
+        let unmet = requires
+            .iter()
+            .filter(|requirement| !design.short_version && !is_met(requirement));
         let worksheet = match sheet {
             Err(problem) => Worksheet::Unreadable(problem.clone()),
             Ok(sheet) if sheet.refusals(&entry.manifest.questions).is_empty() => Worksheet::Answered,

@@ -57,6 +57,7 @@ struct Design {
     of: u32,
     /// The learner chose to see results before the predictions were committed.
     results_first: bool,
+    short_version: bool,
     steps: Vec<Row>,
 }
 
@@ -131,6 +132,7 @@ fn design(entry: &Entry, record: &DesignRecord, steps: Vec<Row>) -> Design {
         points: steps.iter().map(|s| s.points).sum(),
         of: steps.iter().map(|s| s.of).sum(),
         results_first: record.shown_anyway,
+        short_version: record.short_version,
         steps,
     }
 }
@@ -214,6 +216,9 @@ fn human(term: &Term, report: &Report) -> String {
             let name = if s.kind == "claim" { "   its claim" } else { &s.step };
             let head = format!("  {mark} {name:<14} {:>3} of {:>3}  ", s.points, s.of);
             out += &term.hang(&head, term::display_width(&head), &state);
+        }
+        if design.short_version {
+            out += &term.hang("", 4, "took the short version");
         }
         if design.results_first {
             let text = "results were viewed before the predictions were committed";

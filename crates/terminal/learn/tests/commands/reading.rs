@@ -68,6 +68,20 @@ fn an_early_look_at_the_lab_unlocks_neither_page() {
 }
 
 #[test]
+fn a_short_version_opens_both_pages_and_is_not_an_early_look() {
+    let fixture = Fixture::new();
+    run(&fixture, "discuss 02 --short", 0);
+    assert!(run(&fixture, "debrief 02", 0).contains("What to check at work"));
+    let progress = fixture.progress();
+    assert!(
+        progress.contains("short_version = true") && !progress.contains("shown_anyway = true"),
+        "{progress}"
+    );
+    fixture.add_exercise("17-capstone");
+    assert!(run(&fixture, "discuss 17 --short", 2).contains("no short version"));
+}
+
+#[test]
 fn the_capstone_waits_for_the_verdict_and_quotes_it_as_text() {
     let (fixture, design) = (Fixture::new(), "17-capstone");
     fixture.add_exercise(design);

@@ -44,11 +44,14 @@ fn step() -> impl Strategy<Value = StepRecord> {
 fn design() -> impl Strategy<Value = DesignRecord> {
     let end = || any::<f64>().prop_filter("a commit is finite", |n| n.is_finite());
     let first = prop::collection::btree_map(word(), [end(), end()], 0..3);
-    (prop::option::of(word()), any::<bool>(), first).prop_map(|(committed, shown_anyway, first)| DesignRecord {
-        committed,
-        shown_anyway,
-        first,
-    })
+    (prop::option::of(word()), any::<[bool; 2]>(), first).prop_map(
+        |(committed, [shown_anyway, short_version], first)| DesignRecord {
+            committed,
+            shown_anyway,
+            short_version,
+            first,
+        },
+    )
 }
 
 fn progress() -> impl Strategy<Value = Progress> {

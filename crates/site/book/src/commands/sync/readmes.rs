@@ -76,15 +76,14 @@ fn short_version(catalogue: &Catalogue, simulator: &Simulator, design: &Entry) -
     let step = manifest.step_name(short.step.kind).unwrap_or_default();
     Ok(wrap_all(&format!(
         "## The short version\n\n\
-         This takes about {time}, and gives away the worksheet's other predictions.\n\n\
+         This takes about {time}, and gives away the worksheet's other predictions. If a course grades those, take [the whole design](#the-whole-design).\n\n\
          1. Read the [brief](#brief).\n\
          2. Write down a range that you are 90% sure of. {question}\n{notes}\
          3. Run this to see the system fail. Then edit `src/{step}.rs`, which starts with your task, until it passes and \
          shows what your answer costs.\n\n\
          \x20  ```console\n   cargo test -p {slug} --test {step}\n   ```\n\n\
-         4. Take a side in the debate, with `cargo learn discuss {number} --anyway`.\n\
-         5. Read the essay, with `cargo learn debrief {number} --anyway`. To check your range, add `--answers`. If a course \
-         grades your worksheet, commit it first: your report says whether you saw the results beforehand.\n\n\
+         4. Take a side in the debate, with `cargo learn discuss {number} --short`.\n\
+         5. Read the essay, with `cargo learn debrief {number} --short`. To check your range, add `--answers`.\n\n\
          ## The whole design\n\n",
         time = duration(short.minutes()),
         slug = manifest.slug,
