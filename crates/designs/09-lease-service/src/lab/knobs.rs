@@ -65,7 +65,7 @@ pub(crate) const POLICY: ChoiceKnob<BuiltInPolicy> = ChoiceKnob {
     options: POLICIES,
     default: BuiltInPolicy::Clock,
     help: "The holder either trusts its lease or checks its clock. The store either accepts every write or checks \
-           fencing tokens. The debrief explains “clock, token first”.",
+           fencing tokens. The essay explains “clock, token first”.",
     phrase: "the policy is {}",
     special_phrases: &[],
 };

@@ -82,7 +82,7 @@ pub(crate) const ELECTION: ChoiceKnob<Election> = ChoiceKnob {
     ],
     default: Election::InSync,
     help: "Which replicas can become leader. Unclean election picks a running replica from outside the ISR if no ISR \
-           member is up. The debrief explains the third option.",
+           member is up. The essay explains the third option.",
     phrase: "leader election is {}",
     special_phrases: &[
         (Election::InSync, "only ISR members can become leader"),

@@ -121,7 +121,7 @@ pub(crate) const BREAK_GLASS_KEY: SwitchKnob = SwitchKnob {
     label: "Break-glass key",
     kind: KnobKind::Setting,
     default: false,
-    help: "An emergency key that is kept in a safe and takes 15 minutes to use. The debrief explains what it unlocks.",
+    help: "An emergency key that is kept in a safe and takes 15 minutes to use. The essay explains what it unlocks.",
     phrase_on: "there is a break-glass key",
     phrase_off: "there is no break-glass key",
 };
