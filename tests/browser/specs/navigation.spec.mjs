@@ -21,7 +21,7 @@ const TEACH = 'instructor/index.html';
 
 /** @param {string} name */
 const neighbours = name =>
-  [...htmlOf(name).matchAll(/<a rel="(?:prev|next)" href="([^"]+)"/g)].map(([, href]) => posix.join(name, '..', href));
+  [...htmlOf(name).matchAll(/<a rel="(?:prev|next)" href="([^"?]+)/g)].map(([, href]) => posix.join(name, '..', href));
 
 test('Previous and Next keep a learner out of the instructor’s pages', () => {
   expect(LEARNER_PAGES.flatMap(neighbours).filter(name => !LEARNER_PAGES.includes(name))).toEqual([]);

@@ -45,7 +45,7 @@ async function startWith(page, key, value) {
 /** @param {Page} page */
 async function expectUsualNext(page) {
   await expect(offered(page)).toBeHidden();
-  await expect(next(page)).toHaveAttribute('href', /05-look-aside-cache\/index.html$/);
+  await expect(next(page)).toHaveAttribute('href', /05-look-aside-cache\/index.html\?whole$/);
   expect(await page.locator('main').textContent()).not.toContain(claimOf(SECOND));
 }
 
