@@ -222,6 +222,7 @@ interface StepData {
   tests: string;
   solution: string;
   alternatives: string[];
+  libraries?: StepLibraries;
   checks?: StepCheck[];
   customers?: StepCustomers | null;
   /** The test to replay after a pass. */

@@ -6,6 +6,15 @@ import * as Claim from './claim.js';
 import { Customers } from './customers.js';
 /** @import { Experiment } from './experiment.js' */
 
+const librariesLink = () =>
+  make(
+    'p',
+    {},
+    'Optional, 10 min: ',
+    make('a', { href: '#libraries' }, 'see how real libraries do in these scenarios'),
+    '.',
+  );
+
 export class FollowUp {
   /** Reads out the results that arrive after the verdict. It must stay outside the tabs, which can be hidden. */
   announcer = make('div', { className: 'sr', 'aria-live': 'polite' });
@@ -24,7 +33,7 @@ export class FollowUp {
     ].flat();
     this.claim = step.claim && Claim.panel(step, step.claim, draft, experiment);
     this.measured = make('div', {}, ...this.measures.map(({ element }) => element));
-    this.onwards = make('div', {}, this.claim ?? '', nextLink);
+    this.onwards = make('div', {}, this.claim ?? '', step.libraries ? librariesLink() : '', nextLink);
     this.element = make('div', {}, this.measured, this.onwards);
   }
 

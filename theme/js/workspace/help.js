@@ -66,7 +66,7 @@ function alternative(source) {
 }
 
 /** @param {ExerciseStep} step @param {() => string} source @returns {WorkspaceTab} */
-function solutionTab({ id, solution, alternatives }, source) {
+function solutionTab({ id, solution, alternatives, libraries }, source) {
   const element = make('div');
   const diff = make('div');
   const comparison = disclosure('Compare with your answer', diff);
@@ -81,6 +81,8 @@ function solutionTab({ id, solution, alternatives }, source) {
       comparison,
       alternatives.length ? make('h4', {}, 'Alternative solutions') : '',
       ...alternatives.map(alternative),
+      libraries ? make('h4', {}, 'Models of real libraries') : '',
+      ...(libraries?.models ?? []).map(({ name, source }) => disclosure(name, rustListing(name, source))),
     );
   }
 

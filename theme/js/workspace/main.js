@@ -1,5 +1,5 @@
 // Turns an exercise page into an overview and one workspace per step. A URL fragment inside a step shows that step
-// alone, and any other shows the overview. A short version has only its one step.
+// alone, and any other shows the overview. A short version has only its one step, and any real libraries.
 //
 // A step starts with an `h3` and the `.step-facts` that `{{step NN.KIND}}` writes. Everything else comes from
 // assets/exercises/NN.js, so a new design needs no page code. The editor loads when a step opens, and the WebAssembly
@@ -13,6 +13,7 @@ import * as Records from '../answers/records.js';
 import * as Transfer from '../answers/transfer.js';
 import { button, make } from '../common/make.js';
 import { store } from '../common/store.js';
+import * as Libraries from '../libraries/main.js';
 import { shortView } from '../short-version/view.js';
 import * as Dom from './dom.js';
 import { revealWhenSolved } from './hidden-task.js';
@@ -104,9 +105,8 @@ function setUp() {
 
   function route() {
     const target = document.getElementById(location.hash.slice(1).replace(/^(workspace-\w+)-claim$/, '$1'));
-    const current = sections.find(({ kind, element }) =>
-      shortView ? kind === shortView.step : element.contains(target),
-    );
+    const onlyStep = target?.closest('.libraries, .libraries ~ .sources') ? undefined : shortView?.step;
+    const current = sections.find(({ kind, element }) => (onlyStep ? kind === onlyStep : element.contains(target)));
     navigation.current = current;
     setLayout(Boolean(current));
     for (const section of sections) section.element.classList.toggle('current', section === current);
@@ -139,6 +139,7 @@ function setUp() {
   document.getElementById('before-you-start')?.before(navigation.nextLink());
   document.querySelector('.workspace-transfer')?.append(Transfer.controls());
   title.after(...StorageNotices.create());
+  Libraries.enhance(shortView ? navigation.nextLink() : '');
   addEventListener('hashchange', route);
   route();
   // Opening a step tries again and reports any failure.

@@ -22,7 +22,7 @@ interface TestReport {
   kind: string;
   observed: string;
   assumes: string;
-  objectives?: { key: string }[];
+  objectives?: { key: string; name: string; value_text: string; met: boolean }[];
   warnings?: string[];
   diagnosis_pending?: boolean;
   /** Whether a second request may return an example. */

@@ -8,6 +8,7 @@ pub(crate) mod goal;
 pub(crate) mod interactive;
 pub(crate) mod knobs;
 pub(crate) mod layouts;
+pub(crate) mod libraries;
 pub(crate) mod live;
 pub(crate) mod numbers;
 pub(crate) mod outcomes;

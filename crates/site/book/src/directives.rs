@@ -21,6 +21,7 @@ mod holds;
 mod inline;
 mod interactive;
 mod ledger;
+mod libraries;
 mod live;
 pub(crate) mod math;
 mod matrix;

@@ -16,14 +16,14 @@ const MAX_BYTES: usize = 500_000_000;
 /// File contents by destination path.
 pub(crate) type Packed = BTreeMap<PathBuf, Vec<u8>>;
 
-/// A step's solution and its alternatives. Empty in a clone.
+/// A step's solution, its alternatives and any models of real libraries. Empty in a clone.
 pub(crate) fn of_step(workspace: &Workspace, entry: &Entry, step: usize) -> Result<Packed> {
     let folder = Path::new("solutions").join(&entry.folder);
-    let (solution, styles) = (
-        folder.join(entry.file(step)),
-        folder.join("styles").join(entry.test(step)),
-    );
-    matching(workspace, |name| name == solution || name.parent() == Some(&styles))
+    let solution = folder.join(entry.file(step));
+    let others = ["styles", "libraries"].map(|kind| folder.join(kind).join(entry.test(step)));
+    matching(workspace, |name| {
+        name == solution || others.iter().any(|folder| name.parent() == Some(folder))
+    })
 }
 
 /// The files whose paths in the workspace are `wanted`. Empty in a clone.

@@ -61,7 +61,12 @@ pub(crate) fn solution(session: &Session, at: StepId, anyway: bool) -> Result<Ou
     out += &session
         .term
         .labelled("  full file    ", &session.term.file(&path, &names.1));
-    out += &alternatives(session, &folder.join("styles").join(entry.test(at.step)))?;
+    for (kind, heading) in [
+        ("styles", "alternative solutions"),
+        ("libraries", "models of real libraries"),
+    ] {
+        out += &other_answers(session, &folder.join(kind).join(entry.test(at.step)), heading)?;
+    }
     out += &further_reading(session, at)?;
     say(&out);
     Ok(Outcome::Done)
@@ -176,8 +181,8 @@ fn unified_diff(term: &Term, names: (&str, &str), yours: &[(usize, &str)], solut
     out
 }
 
-/// Lists the alternative solutions with their summaries.
-fn alternatives(session: &Session, folder: &Path) -> Result<String> {
+/// Lists a folder's answers with their summaries.
+fn other_answers(session: &Session, folder: &Path, heading: &str) -> Result<String> {
     let mut ways: Vec<PathBuf> = answers::rust_files(folder);
     ways.retain(|file| !design_schema::misconception::is_borderline(file));
     let mut out = String::new();
@@ -185,7 +190,7 @@ fn alternatives(session: &Session, folder: &Path) -> Result<String> {
         let text = workbook::read_text(path)?;
         let says = module_comment(&text).into_iter().next().unwrap_or_default();
         if i == 0 {
-            out += "  alternative solutions\n";
+            out += &format!("  {heading}\n");
         }
         out += &format!(
             "    {}\n",

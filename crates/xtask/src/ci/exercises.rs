@@ -38,6 +38,27 @@ pub(super) fn race_starters_fail(sh: &Shell) -> Result<()> {
     Ok(())
 }
 
+/// Design 04's optional test must fail with the library's defaults, and show the cost and the syntax once it passes.
+pub(super) fn library_test(sh: &Shell) -> Result<()> {
+    let test = |package: &str| cmd!(sh, "cargo test --locked --package {package} --test dotnet -- --ignored");
+    let output = expect::failure(test("retry-storm"), "5 of 9 scenarios failed")?;
+    expect::contains(&output, "✗ with one shard down")?;
+    expect::contains(&output, "(limit: at most 2.50; defaults: ")?;
+    ensure!(
+        !output.contains("options.Retry"),
+        "{output}\nsettings that fail must not be shown as code"
+    );
+    let output = test("retry-storm-solution").read()?;
+    for part in [
+        "All 9 scenarios pass.",
+        "The defaults serve",
+        "options.Retry.Delay = TimeSpan.FromMilliseconds(200);",
+    ] {
+        expect::contains(&output, part)?;
+    }
+    Ok(())
+}
+
 /// Every drill must have a test, which fails because the starter is unsolved rather than unreadable.
 fn drill_starters_fail(sh: &Shell) -> Result<()> {
     let output = expect::failure(

@@ -86,6 +86,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("folder/use", |sh| folder::first_session(sh, Sample)).after(NEEDS_ARCHIVE),
         Step::new("exercises/starters", exercises::starters_fail),
         Step::new("exercises/races", exercises::race_starters_fail),
+        Step::new("exercises/library", exercises::library_test),
         Step::new("exercises/released", |sh| released_answers::check(sh, &[])),
         Step::new("lint/docs", |sh| lint::rustdoc(sh, Sample)),
     ];

@@ -190,9 +190,9 @@ fn without_answers(mut exercises: Files) -> Files {
     exercises
 }
 
-/// The files that the Rust sources embed from parent directories with `include_str!` or `include_bytes!`.
+/// The files that the Rust sources embed from parent directories with `include!`, `include_str!` or `include_bytes!`.
 fn included_files(files: &Files) -> Result<Vec<String>> {
-    let include = Regex::new(r#"include_(?:str|bytes)!\(\s*"((?:\.\./)+)([^"]+)""#)?;
+    let include = Regex::new(r#"include(?:_str|_bytes)?!\(\s*"((?:\.\./)+)([^"]+)""#)?;
     let mut included = Vec::new();
     for (name, source) in files.iter().filter(|(name, _)| name.ends_with(".rs")) {
         for found in include.captures_iter(str::from_utf8(source)?) {
@@ -284,6 +284,7 @@ mod tests {
         let files = source_files(&repo::shell(&cli_support::root::find().unwrap()).unwrap()).unwrap();
         for name in [
             "crates/analyser/drills/Cargo.toml",
+            "crates/designs/04-retry-storm/library-test.rs",
             "crates/race-models/src/lib.rs",
             "data/drills/01/results.json",
             "exercises/drills/.starter/01.toml",

@@ -70,6 +70,8 @@ fn missing(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Pat
 /// Reports unused files, such as renamed steps, misplaced answers and editor backups.
 fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path, out: &mut Vec<Problem>) {
     let tests = tests(entry);
+    let manifest = fs::read_to_string(exercise.join("Cargo.toml")).unwrap_or_default();
+    let manifest = manifest.parse().unwrap_or_default();
     for (folder, is_solution) in [(exercise, false), (solution, true)] {
         let given = modules(folder);
         for path in files_under(folder, |name| IGNORED.contains(&name)) {
@@ -79,7 +81,7 @@ fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path
             } else {
                 in_exercise(&name, entry, &given)
             };
-            if !known {
+            if !known && !is_of_optional_test(&name, &manifest) {
                 out.push(format!(
                     "{}: nothing reads this file; the steps are {}. Remove it, or name it after a step. If it is a personal file, verify in a clean clone",
                     workspace.display_path(&path),
@@ -88,6 +90,17 @@ fn strays(workspace: &Workspace, entry: &Entry, exercise: &Path, solution: &Path
             }
         }
     }
+}
+
+/// Whether this is a test that isn't a step, or its settings. The exercise's manifest declares such a test.
+fn is_of_optional_test(name: &str, manifest: &toml::Table) -> bool {
+    let declared = manifest.get("test").and_then(toml::Value::as_array);
+    let mut tests = declared
+        .into_iter()
+        .flatten()
+        .filter_map(|test| test.get("name")?.as_str());
+    let source = name.strip_prefix(".starter/").unwrap_or(name);
+    tests.any(|test| name == format!("tests/{test}.rs") || source == format!("src/{test}_settings.rs"))
 }
 
 /// The modules declared in a crate's `lib.rs`.
@@ -161,6 +174,19 @@ pub(super) fn files_under(folder: &Path, skip: fn(&str) -> bool) -> Vec<PathBuf>
 mod tests {
     use super::*;
     use crate::steps::Catalogue;
+
+    #[test]
+    fn only_a_declared_test_may_be_outside_the_steps() {
+        let manifest = "[[test]]\nname = 'dotnet'".parse().unwrap();
+        for (name, expected) in [
+            ("tests/dotnet.rs", true),
+            (".starter/src/dotnet_settings.rs", true),
+            (".starter/tests/dotnet.rs", false),
+            ("src/grpc_settings.rs", false),
+        ] {
+            assert_eq!(is_of_optional_test(name, &manifest), expected, "{name}");
+        }
+    }
 
     #[test]
     fn only_known_files_are_accepted() {

@@ -9,6 +9,7 @@ mod customers;
 mod feedback;
 mod folders;
 mod hints;
+mod library_results;
 mod manifest;
 mod margins;
 mod matrix;
@@ -179,6 +180,11 @@ fn compiled(session: &Session, entry: &Entry, options: &Options, shard: &Shard) 
         wrong += part(session, "prices.toml is up to date", || {
             prices::check(workspace, entry, &passing, options.accept_reached)
         })?;
+        if !sandbox.libraries.is_empty() {
+            wrong += part(session, "library-results.toml is up to date", || {
+                library_results::check(workspace, entry, &sandbox, options.accept_reached)
+            })?;
+        }
     }
     for step in (0..entry.manifest.steps.len()).filter(|&i| entry.manifest.steps[i].customers.is_some() && shard.mine())
     {

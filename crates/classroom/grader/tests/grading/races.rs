@@ -1,4 +1,4 @@
-//! Races earn no points, and are never mistaken for the answer to a step or a drill.
+//! Races and a library's settings earn no points, and are never mistaken for the answer to a step or a drill.
 
 use crate::fixture::{CALCULATE, Class, File, assert_has, file, grader_command, solved, zip};
 use std::fs;
@@ -59,6 +59,16 @@ fn a_submission_grades_the_same_with_or_without_races() {
     for races in [solved_races(), clone.concat()] {
         assert_eq!(grade(&[work.clone(), races].concat()), expected);
     }
+}
+
+#[test]
+fn a_submission_grades_the_same_with_or_without_a_librarys_settings() {
+    let settings = fs::read(source_root().join("solutions/04-retry-storm/src/dotnet_settings.rs")).unwrap();
+    let mut files = sources("exercises/04-retry-storm/.starter", "exercises/04-retry-storm");
+    files.retain(|(path, _)| !path.ends_with("dotnet_settings.rs"));
+    let without = grade(&files);
+    files.push(file("exercises/04-retry-storm/src/dotnet_settings.rs", settings));
+    assert_eq!(grade(&files), without);
 }
 
 #[test]

@@ -3,6 +3,7 @@
 //! It doesn't build the book, and it trusts the cached results even if they are stale, so it takes seconds.
 
 mod deck;
+mod library_test;
 mod pages;
 mod questions;
 mod readmes;
@@ -35,6 +36,7 @@ impl Plan {
         let catalogue = Catalogue::load(root)?;
         for design in &catalogue.designs {
             questions::plan(root, &design.manifest, &mut plan, &mut errors)?;
+            library_test::plan(root, design, &mut plan, &mut errors)?;
         }
         let simulator = Simulator::new(root, CacheMode::Trusted);
         pages::plan(root, &catalogue, &simulator, &mut plan, &mut errors)?;

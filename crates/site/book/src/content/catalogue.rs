@@ -6,6 +6,7 @@ use crate::content::deck::{self, Deck};
 use crate::content::goal::{self, Goal};
 use crate::content::interactive::Interactive;
 use crate::content::layouts::{self, Layouts};
+use crate::content::libraries::{self, Libraries};
 use crate::content::live::{self, LiveFigures};
 use crate::content::numbers::{self, Number};
 use crate::content::outcomes;
@@ -47,6 +48,8 @@ pub(crate) struct Entry {
     pub deck: Deck,
     /// The goal that its lab opens on, if it has a `goal.toml`.
     pub goal: Option<Goal>,
+    /// The real libraries that it compares, if it has a `libraries.toml`.
+    pub libraries: Option<Libraries>,
     /// Its `comparisons.toml`, which is large, and so is read on first use.
     comparisons: OnceLock<Result<Comparisons, toml::de::Error>>,
 }
@@ -148,6 +151,7 @@ impl Catalogue {
             }),
             deck: load_beside(root, file.as_deref(), deck::FILE, &mut all, Deck::parse),
             goal: load_beside(root, file.as_deref(), goal::FILE, &mut all, Goal::parse),
+            libraries: load_libraries(root, file.as_deref(), &mut all),
             comparisons: OnceLock::new(),
             manifest,
             file,
@@ -330,6 +334,12 @@ fn load_beside<T: Default>(
         all.push(toml_finding(&file, &e));
         T::default()
     })
+}
+
+fn load_libraries(root: &Path, manifest: Option<&Path>, all: &mut Findings) -> Option<Libraries> {
+    let mut found = load_beside(root, manifest, libraries::FILE, all, Libraries::parse)?;
+    found.results = load_beside(root, manifest, libraries::RESULTS_FILE, all, libraries::parse_results);
+    Some(found)
 }
 
 /// Reads the headers of a design's wrong answers, sorted by step and file.

@@ -4,7 +4,7 @@ use super::scan::Kind;
 use super::{Cx, Page};
 use super::{
     agenda, answers, blocks, booklet, cards, citations, discuss, drills, essay, essay_list, guess, holds, inline,
-    interactive, ledger, live, matrix, measured, numbers, outcomes, own_verdict, races, reality, results,
+    interactive, ledger, libraries, live, matrix, measured, numbers, outcomes, own_verdict, races, reality, results,
     review_questions, reviews, settings, slides, steps, widgets, worksheet,
 };
 
@@ -61,6 +61,8 @@ impl Page {
             ("given", _) => inline::given(cx, self, args),
             ("explanation", _) => results::explanation(cx, self, args),
             ("holds", _) => holds::holds(cx, self, args),
+            ("score", _) => libraries::score(cx, self, args),
+            ("libraries", _) => libraries::part(cx, self, args),
             ("givens", _) => blocks::givens(cx, self, args),
             ("figure", _) => blocks::figure(cx, self, args),
             ("live", _) => live::render(cx, self, args),

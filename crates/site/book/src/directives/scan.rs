@@ -5,7 +5,16 @@ use cli_support::suggest;
 use std::ops::Range;
 
 /// Directives used within a sentence.
-pub(super) const INLINE: &[&str] = &["explanation", "fact", "given", "holds", "own", "parameter", "recorded"];
+pub(super) const INLINE: &[&str] = &[
+    "explanation",
+    "fact",
+    "given",
+    "holds",
+    "own",
+    "parameter",
+    "recorded",
+    "score",
+];
 
 /// Directives that must be alone on their line.
 pub(super) const BLOCK: &[&str] = &[
@@ -29,6 +38,7 @@ pub(super) const BLOCK: &[&str] = &[
     "guess",
     "lab",
     "ledger",
+    "libraries",
     "live",
     "map",
     "matrix",

@@ -186,6 +186,9 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
                 .into_iter()
                 .filter_map(|(file, source)| (!design_schema::misconception::is_borderline(&file)).then_some(source))
                 .collect();
+            if let Some(libraries) = entry.libraries.as_ref().filter(|libraries| libraries.step == step.kind) {
+                data["libraries"] = libraries.page_data(root, manifest)?;
+            }
         }
         steps.push(data);
     }

@@ -14,6 +14,7 @@ const ONLY_WITH: &[(&str, &[&str])] = &[
     ("<design-worksheet", &["bundles/evaluate"]),
     ("class=\"worksheet-results", &["css/evaluate"]),
     ("class=\"step-facts\"", &["bundles/workspace", "css/workspace"]),
+    ("class=\"libraries\"", &["css/libraries"]),
     ("class=\"kept", &["bundles/kept"]),
     ("class=\"interactive ", &["bundles/interactive", "css/interactive"]),
     ("class=\"primer-gallery", &["css/interactive"]),

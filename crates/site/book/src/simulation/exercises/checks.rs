@@ -12,10 +12,11 @@ use std::path::Path;
 /// One test.
 #[derive(Serialize)]
 pub(crate) struct Check {
-    test: String,
+    pub test: String,
     /// Its scenario, as inline Markdown.
-    about: String,
-    limits: Vec<String>,
+    pub about: String,
+    /// One for each objective that is measured, in order.
+    pub limits: Vec<String>,
 }
 
 /// Reads the checks of a single step.
