@@ -5,6 +5,7 @@ use super::binaries::TestBinaries;
 use super::prices::{PassingAnswer, REFERENCE};
 use super::reached::Reached;
 use super::sandbox::Sandbox;
+use crate::answers::rust_files;
 use crate::files;
 use crate::runner::Ran;
 use crate::steps::Entry;
@@ -36,6 +37,36 @@ pub(super) fn references(workspace: &Workspace, entry: &Entry) -> Vec<(String, P
 /// A reference solution's module in the generated crate.
 pub(super) fn reference_module(step: &str) -> String {
     format!("reference__{step}")
+}
+
+/// A model of a real library, in `libraries/`. It may pass or fail, and it illustrates no misconception.
+pub(super) struct Library {
+    /// Step: `step4_operate`.
+    pub(super) step: String,
+    /// Stem of the file.
+    name: String,
+    /// The file.
+    pub(super) path: PathBuf,
+}
+
+impl Library {
+    /// Its module in the generated crate.
+    pub(super) fn module(&self) -> String {
+        format!("library__{}__{}", self.name, self.step)
+    }
+}
+
+/// Lists a design's models of libraries.
+pub(super) fn libraries(workspace: &Workspace, entry: &Entry) -> Vec<Library> {
+    let base = workspace.root.join("solutions").join(&entry.folder).join("libraries");
+    let mut out = Vec::new();
+    for step in (0..entry.manifest.steps.len()).map(|i| entry.test(i)) {
+        for path in rust_files(&base.join(&step)) {
+            let name = path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
+            out.push(Library { step: step.clone(), name, path });
+        }
+    }
+    out
 }
 
 /// Runs every compared answer, and checks the file or rewrites it. Also gives the reference's series to `reached`,
@@ -152,7 +183,9 @@ fn measure_step(
 fn module_of(sandbox: &Sandbox, step: &str, name: &str) -> Option<String> {
     let alternative = sandbox.alternatives.iter().find(|a| a.step == step && a.name == name);
     let wrong = sandbox.answers.iter().find(|a| a.step == step && a.name == name);
-    alternative.map(|a| a.module()).or(wrong.map(|a| a.module()))
+    let library = sandbox.libraries.iter().find(|a| a.step == step && a.name == name);
+    let module = alternative.map(|a| a.module()).or(wrong.map(|a| a.module()));
+    module.or(library.map(Library::module))
 }
 
 fn results(name: &str, role: Role, ran: &Ran, tests: &[String]) -> Result<Compared> {

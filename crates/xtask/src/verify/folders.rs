@@ -133,6 +133,7 @@ fn in_solution(name: &str, entry: &Entry, modules: &[String]) -> bool {
         || is_source(name, modules)
         || answer("misconceptions/")
         || answer("styles/")
+        || answer("libraries/")
 }
 
 fn is_source(name: &str, modules: &[String]) -> bool {

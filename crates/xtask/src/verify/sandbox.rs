@@ -4,7 +4,7 @@
 //! This leaves the learner's folders untouched and compiles hundreds of answers in two builds.
 
 use super::alternatives::{self, Alternative};
-use super::comparisons;
+use super::comparisons::{self, Library};
 use super::matrix::{self, WrongAnswer};
 use super::starters;
 use crate::answers;
@@ -34,6 +34,8 @@ pub(super) struct Sandbox {
     pub(super) answers: Vec<WrongAnswer>,
     /// The alternative solutions.
     pub(super) alternatives: Vec<Alternative>,
+    /// The models of real libraries.
+    pub(super) libraries: Vec<Library>,
 }
 
 impl Sandbox {
@@ -42,11 +44,12 @@ impl Sandbox {
         let (sandbox, manifest) = Sandbox::prepare(workspace, entry, &entry.folder)?;
         let wrong = sandbox.answers.iter().map(|a| (a.module(), &a.step, &a.path));
         let alternatives = sandbox.alternatives.iter().map(|a| (a.module(), &a.step, &a.path));
+        let libraries = sandbox.libraries.iter().map(|a| (a.module(), &a.step, &a.path));
         let references = comparisons::references(workspace, entry);
         let references = references
             .iter()
             .map(|(step, path)| (comparisons::reference_module(step), step, path));
-        let answers = wrong.chain(alternatives).chain(references);
+        let answers = wrong.chain(alternatives).chain(libraries).chain(references);
         sandbox.write_answers(workspace, entry, manifest, answers)?;
         Ok(sandbox)
     }
@@ -75,6 +78,7 @@ impl Sandbox {
             wrong: format!("wrong-{name}"),
             answers: matrix::read(workspace, entry)?,
             alternatives: alternatives::read(workspace, entry)?,
+            libraries: comparisons::libraries(workspace, entry),
         };
         let crates = workspace.root.join("crates");
         // Cargo identifies a package by its workspace-relative path, so a symlink lets us reuse the project's build.
