@@ -18,21 +18,13 @@ async function run(page, settings) {
   await page.locator('.library-test:is([data-state=passes], [data-state=fails], [data-state=error])').waitFor();
 }
 
-test('the defaults fail, the obvious fix breaks other scenarios, and a pass shows its cost', async ({ openTab }) => {
+test('a pass shows its cost and syntax, and only the address keeps the settings', async ({ openTab }) => {
   const page = await openTab(`${PAGE}?${RETRIES}=3#library-test`, { width: 320 });
   const outcome = page.locator('.library-outcome');
   await expect(outcome).toHaveText('With the defaults, 5 of 9 scenarios fail.');
   const before = await stored(page);
 
-  await run(page, { [RATIO]: '0.5', [DELAY]: '200' });
-  await expect(outcome.locator('li', { hasText: 'In the stall scenario' })).toHaveText(
-    /peak amplification 3\.\d\d\. This passed before\.$/,
-  );
-  await expect(outcome).not.toContainText('20% of attempts');
-  await expect(outcome.locator('pre')).toHaveCount(0);
-  await expect(page.locator('[data-test=recovers_from_a_stall] .yours.missed')).toHaveCount(1);
-
-  await run(page, { [RETRIES]: '1' });
+  await run(page, { [RETRIES]: '1', [DELAY]: '200', [RATIO]: '0.5' });
   await expect(outcome).toContainText(/All 9 scenarios pass\. .* serve 9\d\.\d%.* The defaults serve 2\d\.\d%/);
   await expect(outcome.locator('pre')).toContainText('options.Retry.Delay = TimeSpan.FromMilliseconds(200);');
   await expect(page.locator('.yours.missed')).toHaveCount(0);
@@ -56,7 +48,10 @@ test('the defaults fail, the obvious fix breaks other scenarios, and a pass show
   await expect(outcome).toHaveText('The settings have changed, so run the scenarios again.');
 });
 
-test('an invalid setting is explained, and the defaults give the results in the table', async ({ page, learner }) => {
+test('invalid settings are explained, the defaults fail, and the obvious fix breaks the stall', async ({
+  page,
+  learner,
+}) => {
   await page.goto(`${PAGE}?${RETRIES}=0&${RATIO}=50#library-test`);
   await page.getByLabel(DELAY).fill('soon');
   await learner.press('Run the scenarios');
@@ -70,16 +65,26 @@ test('an invalid setting is explained, and the defaults give the results in the 
 
   await learner.press('Back to the defaults');
   expect(new URL(page.url()).search).toBe('');
-  await learner.runOnly('helps_while_errors_persist');
+  await learner.runOnly('helps_while_errors_persist', 'recovers_from_a_stall');
   await run(page, {});
   const cells = page.locator('[data-test=helps_while_errors_persist] [data-objective=success_rate] .missed');
   await expect(cells).toHaveCount(2);
   await expect(cells.last()).toHaveText(await cells.first().innerText());
+
+  const outcome = page.locator('.library-outcome');
+  await run(page, { [RATIO]: '0.5', [DELAY]: '200' });
+  await expect(outcome.locator('li', { hasText: 'In the stall scenario' })).toHaveText(
+    /peak amplification 3\.\d\d\. This passed before\.$/,
+  );
+  await expect(outcome).not.toContainText('20% of attempts');
+  await expect(outcome.locator('pre')).toHaveCount(0);
+  await expect(page.locator('[data-test=recovers_from_a_stall] .yours.missed')).toHaveCount(1);
 });
 
 test('a pass of the short version leads to the predictions, which the table marks', async ({ page, learner }) => {
   await page.goto(`${PAGE}#libraries`);
   await expect(page.locator('.libraries h2')).toBeVisible();
+  await expect(page.locator('#the-story')).toBeVisible();
   await expect(page.locator('.library-predictions')).toBeHidden();
 
   await page.goto(`${PAGE}?short`);

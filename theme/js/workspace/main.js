@@ -30,7 +30,7 @@ function setUp() {
   /** The elements from `first` to the end of its step's task. @param {Element} first @returns {Element[]} */
   function taskElements(first) {
     const next = first.nextElementSibling;
-    return next?.matches(':not(h2, h3, nav, .sources, .as-of)') ? [first, ...taskElements(next)] : [first];
+    return next?.matches(':not(h2, h3, nav, .libraries, .sources, .as-of)') ? [first, ...taskElements(next)] : [first];
   }
 
   /** @param {HTMLElement} facts @returns {StepSection} */

@@ -139,10 +139,6 @@ pub(crate) struct Constant<'a> {
 impl Setting {
     /// Its limits in words: `0 to 10,000 ms`.
     pub(crate) fn range(&self) -> String {
-        let number = |value: f64| {
-            let digits = value.to_string().split_once('.').map_or(0, |(_, digits)| digits.len());
-            figures::number(value, digits, "")
-        };
         let range = format!("{} to {} {}", number(self.min), number(self.max), self.unit);
         range.trim_end().into()
     }
@@ -217,6 +213,12 @@ impl Libraries {
             "defaults": self.results_of(&self.test.model).map_err(|error| anyhow!(error))?,
         }))
     }
+}
+
+/// Formats a setting's value with the precision that it was written with.
+pub(crate) fn number(value: f64) -> String {
+    let digits = value.to_string().split_once('.').map_or(0, |(_, digits)| digits.len());
+    figures::number(value, digits, "")
 }
 
 /// Parses [`RESULTS_FILE`].

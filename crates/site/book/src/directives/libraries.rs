@@ -3,7 +3,7 @@
 
 use super::{Cx, Page, inline};
 use crate::content::catalogue::Entry;
-use crate::content::libraries::{Checks, FILE, Figures, Libraries, Row, measure_of};
+use crate::content::libraries::{Checks, FILE, Figures, Libraries, Row, measure_of, number};
 use crate::simulation::exercises::checks::{self, Check};
 use crate::simulation::facts::Range;
 use crate::support::html::escape;
@@ -22,8 +22,8 @@ fn find<'a>(cx: &Cx<'a>, page: &Page, number: &str) -> Result<(&'a Entry, &'a Li
 
 /// `{{libraries 04 PART}}`.
 pub(super) fn part(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, String> {
-    let (number, part) = args.split_once(' ').unwrap_or((args, ""));
-    let (design, libraries) = find(cx, page, number)?;
+    let (design, part) = args.split_once(' ').unwrap_or((args, ""));
+    let (design, libraries) = find(cx, page, design)?;
     let checks = checks::of_step(cx.root, design, libraries.step).map_err(|error| format!("{error:#}"))?;
     match part {
         "predict" => predictions(libraries, &checks),
@@ -204,7 +204,7 @@ fn test(cx: &Cx<'_>, design: &Entry, libraries: &Libraries, checks: &[Check]) ->
             setting.max,
             escape(&setting.about),
             default = constant.default,
-            shown = format!("{} {unit}", constant.default).trim_end(),
+            shown = format!("{} {unit}", number(constant.default)).trim_end(),
             range = escape(&setting.range()),
             whole = if constant.is_whole { " data-whole" } else { "" },
         );
