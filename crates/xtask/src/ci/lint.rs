@@ -20,9 +20,15 @@ pub(super) fn format(sh: &Shell) -> Result<()> {
     cmd!(sh, "cargo fmt --all --check")
         .run()
         .context("format the files above with `cargo fmt --all`")?;
-    // Stored answers belong to no cargo target.
-    let answers = repo::tracked_files(sh, &["solutions/*/misconceptions/*.rs", "solutions/*/styles/*.rs"])?;
-    let status = std::process::Command::from(cmd!(sh, "rustfmt --check --edition 2024 {answers...}")).status()?;
+    // These belong to none of the workspace's targets.
+    let patterns = [
+        "solutions/*/libraries/*.rs",
+        "solutions/*/misconceptions/*.rs",
+        "solutions/*/styles/*.rs",
+        "tests/retry-libraries/*.rs",
+    ];
+    let files = repo::tracked_files(sh, &patterns)?;
+    let status = std::process::Command::from(cmd!(sh, "rustfmt --check --edition 2024 {files...}")).status()?;
     ensure!(
         status.success(),
         "format the files above with `rustfmt --edition 2024 FILE`"

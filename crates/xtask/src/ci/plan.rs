@@ -165,6 +165,7 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
     steps.push(Step::new("orca", |sh| browser::check(sh, "orca", Full)).after(NEEDS_SITE));
     steps.push(Step::new("release/reality", |sh| reality::real_servers(sh, Full)).exclusive());
     steps.push(Step::new("reality/shop", traces::predict_imported_shop).exclusive());
+    steps.push(Step::new("reality/retry-libraries", reality::retry_libraries).exclusive());
     steps.push(Step::new("reality/outcomes", reality::recorded_outcomes).exclusive());
     steps.push(cargo("room/load", "room trial --people 300").exclusive());
     steps.push(cargo("room/crashes", "room trial --people 300 --kills 50").exclusive());

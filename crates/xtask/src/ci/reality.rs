@@ -1,7 +1,7 @@
 //! Runs the reality checks, and decides which of their outcomes fail a step.
 
 use super::coverage::Coverage;
-use super::{RETRIED, expect};
+use super::{RETRIED, expect, traces};
 use anyhow::{Result, bail, ensure};
 use xshell::{Shell, cmd};
 
@@ -52,6 +52,13 @@ pub(super) fn recorded_outcomes(sh: &Shell) -> Result<()> {
         "cargo test {as_root...} --locked --package reality --test killed -- --ignored nightly_"
     )
     .run()?)
+}
+
+/// Compares design 04's models of retry libraries with the libraries themselves.
+pub(super) fn retry_libraries(sh: &Shell) -> Result<()> {
+    let venv = traces::virtual_environment(sh, "tests/retry-libraries/requirements.txt")?;
+    let python = venv.path().join("bin/python");
+    Ok(cmd!(sh, "{python} tests/retry-libraries/check.py").run()?)
 }
 
 /// Repeats the tests of the primers' SQL, which `test/slow` runs on the system's PostgreSQL.

@@ -18,7 +18,7 @@ pub(super) fn predict_imported_shop(sh: &Shell) -> Result<()> {
     reality::check(sh, "R7")
 }
 
-fn virtual_environment(sh: &Shell, requirements: &str) -> Result<TempDir> {
+pub(super) fn virtual_environment(sh: &Shell, requirements: &str) -> Result<TempDir> {
     let folder = tempfile::tempdir()?;
     let venv = folder.path();
     cmd!(sh, "python3 -m venv {venv}").run()?;
