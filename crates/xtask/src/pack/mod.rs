@@ -48,6 +48,7 @@ const COPIED_UNCHANGED: &[&str] = &[
 const SOLUTIONS: &[&str] = &[
     ":(glob)solutions/*/src/step*.rs",
     ":(glob)solutions/*/styles/**",
+    ":(glob)solutions/*/libraries/**",
     ":(glob)solutions/drills/[0-9]*.toml",
     ":(glob)solutions/races/src/*_[0-9].rs",
     workbook::pages::FOLDER,
