@@ -16,8 +16,8 @@ const SETTINGS: [Setting; 3] = [
     Setting { constant: "FAILURE_RATIO", value: settings::FAILURE_RATIO as f64, min: 0.0, max: 1.0, range: "from 0 to 1" },
 ];
 const SYNTAX: &str = "// These passed a simulation of one system. They are not a recommendation.\nservices.AddHttpClient(\"dependency\").AddStandardResilienceHandler(options =>\n{\n    options.AttemptTimeout.Timeout = TimeSpan.FromSeconds(1);\n    options.Retry.MaxRetryAttempts = {MAX_RETRY_ATTEMPTS};\n    options.Retry.Delay = TimeSpan.FromMilliseconds({DELAY_MS});\n    options.CircuitBreaker.FailureRatio = {FAILURE_RATIO};\n});";
-const YOUR_PRICE: &str = "When 20% of attempts fail, your settings serve {helps_while_errors_persist.success_rate} of requests. They pay for that under overload: a stall peaks at {recovers_from_a_stall.peak_amplification} attempts per request, recovery takes {recovers_from_a_stall.recovery_time}, and {recovers_from_a_slowdown.success_rate} of requests succeed in the slowdown.";
-const DEFAULT_PRICE: &str = "The defaults serve {helps_while_errors_persist.success_rate}, but peak at {recovers_from_a_stall.peak_amplification}, recover in {recovers_from_a_stall.recovery_time} and serve {recovers_from_a_slowdown.success_rate} in the slowdown.";
+const YOUR_PRICE: &str = "When 20% of attempts fail, your settings serve {helps_while_errors_persist.success_rate} of requests. Overload is where you pay: a stall peaks at {recovers_from_a_stall.peak_amplification} attempts per request, recovery takes {recovers_from_a_stall.recovery_time}, and {recovers_from_a_slowdown.success_rate} of requests succeed in the slowdown.";
+const DEFAULT_PRICE: &str = "The defaults serve {helps_while_errors_persist.success_rate} at 20% errors. But in a stall they peak at {recovers_from_a_stall.peak_amplification} and recover in {recovers_from_a_stall.recovery_time}, and in the slowdown they serve {recovers_from_a_slowdown.success_rate}.";
 
 fn default_scores() -> Vec<judge::score::Score> {
     use judge::{report::Direction, score::Score};

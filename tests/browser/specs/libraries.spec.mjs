@@ -104,7 +104,7 @@ test('a pass of the short version leads to the predictions, which the table mark
   await question(/^One of ten shards/)
     .getByLabel('.NET')
     .check();
-  await page.getByText('Show the results', { exact: true }).press('Enter');
+  await page.getByText('Show the results, and then fix a library').press('Enter');
   await expect(page.locator('.library-marks li')).toContainText([
     'gRPC and .NET miss the limit, but you predicted .NET.',
     '.NET misses the limit, as you predicted.',
