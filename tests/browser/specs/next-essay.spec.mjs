@@ -167,7 +167,7 @@ test('playing only the races names no essay and reads none', async ({ page }) =>
   await page.locator('.reading-path').scrollIntoViewIfNeeded();
   await settle(page);
   await expect(page.locator('.essay-ending')).toBeHidden();
-  await expect(next(page)).toHaveAttribute('href', /10-replicated-log\/index.html$/);
+  await expect(next(page)).toHaveAttribute('href', /10-replicated-log\/index.html\?whole$/);
   expect(await page.evaluate(() => dsr.store.get('dsr.essays'))).toBeNull();
 });
 
