@@ -32,7 +32,7 @@ const page = name => [[{ href: `${name}.html` }]];
 const wholeDesign = folder =>
   ['index', 'evaluate', 'exercise', 'discuss', 'debrief'].flatMap(name => page(`designs/${folder}/${name}`));
 
-/** A design has at most one of the goal and the race. @param {string} folder @returns {Page[][]} */
+/** A design offers the goal, the race or neither, as its pages say. @param {string} folder @returns {Page[][]} */
 function shortStops(folder) {
   const at = (/** @type {string} */ name) => `designs/${folder}/${name}.html?short`;
   const [goal, race] = [`${at('evaluate')}=${NO_CODE}`, `${at('debrief')}=${NO_CODE}`];
@@ -105,7 +105,7 @@ export const stopsOf = ({ steps }) =>
       pages.map(each => {
         const address = each.address ?? each.href.split('?')[0];
         const place = `step ${step + 1} of ${steps.length}`;
-        return { title: nameOf(address), ...each, address, position, step, place };
+        return { ...each, title: each.title ?? nameOf(address), address, position, step, place };
       }),
     );
 
@@ -122,7 +122,10 @@ export function placeOn(path) {
 /** @param {Path} path */
 export const isFinished = ({ id }) => progress.listed(PLACES).has(`${id} ${FINISHED}`);
 
-const active = () => find(({ id }) => id === store.get(ACTIVE)?.split(' ')[0]);
+function active() {
+  const activeId = store.get(ACTIVE)?.split(' ')[0];
+  return activeId ? find(({ id }) => id === activeId) : undefined;
+}
 
 /** @param {Stop} stop */
 const isFix = ({ address, kind }) => address.endsWith('/exercise.html') || kind === 'goal' || kind === 'race';

@@ -6,8 +6,8 @@ import { shortVersion, shortView } from './view.js';
 
 const isInClass = spoilers.isClassView() || 'room' in document.documentElement.dataset;
 
-/** @param {Element} link */
-const leadToBrief = link => link.setAttribute('href', link.getAttribute('href')?.split('?')[0] ?? '');
+/** Replaces a link to a short version. @param {Element} link @param {string} page One of the whole design's. */
+const leadTo = (link, page) => link.setAttribute('href', link.getAttribute('href')?.replace(/[^/]+$/, page) ?? '');
 
 /** @param {string} number */
 function needsWholeDesign(number) {
@@ -17,16 +17,14 @@ function needsWholeDesign(number) {
 }
 
 for (const card of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-whole-time]'))) {
-  const link = card.querySelector('h3 a');
-  if (!link || !needsWholeDesign(card.dataset.design ?? '')) continue;
-  leadToBrief(link);
-  // They have read the brief, and this page lists the steps that remain.
-  if (!isInClass && progress.hasFinishedShort(card.dataset.design ?? ''))
-    link.setAttribute('href', link.getAttribute('href')?.replace('index.', 'exercise.') ?? '');
+  const [link, number] = [card.querySelector('h3 a'), card.dataset.design ?? ''];
+  if (!link || !needsWholeDesign(number)) continue;
+  // After the short version they have read the brief, and the Exercise page lists the steps that remain.
+  leadTo(link, !isInClass && progress.hasFinishedShort(number) ? 'exercise.html' : 'index.html');
   card.querySelector('.card-facts > :last-child')?.replaceChildren(`Whole: ${card.dataset.wholeTime}`);
 }
 
-if (isInClass) document.querySelectorAll('.hero a[href$="?short"]').forEach(leadToBrief);
+if (isInClass) for (const link of document.querySelectorAll('.hero a[href$="?short"]')) leadTo(link, 'index.html');
 
 const [short, whole] = document.querySelectorAll('.brief-end .route');
 const asksForWhole = new URLSearchParams(location.search).has('whole');
