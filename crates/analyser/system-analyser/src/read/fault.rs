@@ -127,7 +127,7 @@ fn load_change(table: &Entry<'_>, system: &System) -> Result<(FaultTarget, f64),
         Some(rate) => {
             table.forbid("factor", "give either `factor` or `rate`, not both")?;
             let factor = rate.number(&RATE)? / peak;
-            // Version 0.17.0 took an average for the peak, so it accepted any rate above the average.
+            // A description written for 0.17.0 may give a rate between the average and the peak. Use the peak.
             let load = system.load;
             let is_above_average = load.is_from_average && factor * load.peak_to_mean > 1.0 - 1e-9;
             let factor = if is_above_average { factor.max(1.0) } else { factor };

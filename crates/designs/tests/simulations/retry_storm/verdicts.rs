@@ -1,4 +1,4 @@
-//! Checks the wording of verdicts that once misled learners, and rules that no stored answer exercises.
+//! Checks the wording of verdicts that could mislead learners, and rules that no stored answer exercises.
 
 use super::scaled_down;
 use designs::retry_storm::system::{System, SystemRun};

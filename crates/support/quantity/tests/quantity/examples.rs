@@ -116,7 +116,6 @@ fn rates() {
     );
 }
 
-/// Release 0.3.0 read all of these correctly.
 #[test]
 fn nouns_that_look_like_quantities_are_skipped() {
     let nouns = [
