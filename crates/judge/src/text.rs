@@ -56,6 +56,13 @@ pub fn toml_problem(error: &toml::de::Error) -> (Option<usize>, String) {
     (error.span().map(|span| span.start), message)
 }
 
+/// What to say about an invalid line if it is a Markdown code fence, which people paste together with the code.
+pub fn code_fence_problem(line: &str) -> Option<&'static str> {
+    line.trim_start()
+        .starts_with("```")
+        .then_some("this line is a Markdown code fence, so remove it")
+}
+
 /// Normalises Unicode spaces and removes invisible characters in TOML, except inside strings and comments.
 pub fn plain_blanks(toml: &str) -> Cow<'_, str> {
     let is_unusual_blank = |c: char| {

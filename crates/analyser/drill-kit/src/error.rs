@@ -47,8 +47,8 @@ pub(crate) fn parse_toml<T: DeserializeOwned>(file: &str, text: &str) -> Result<
         let (at, message) = judge::text::toml_problem(&error);
         let error = Error::new(file, message).at(text, at);
         match error.line.and_then(|line| text.lines().nth(line - 1)) {
-            Some(line) if line.trim_start().starts_with("```") => {
-                Error { message: "this line is a Markdown code fence, so remove it".into(), ..error }
+            Some(line) if let Some(problem) = judge::text::code_fence_problem(line) => {
+                Error { message: problem.into(), ..error }
             }
             Some(line) if has_curly_quotes(line) => {
                 Error { message: "use straight quotation marks, not curly ones".into(), ..error }

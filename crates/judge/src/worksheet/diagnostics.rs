@@ -2,7 +2,7 @@
 //! does not hide the others.
 
 use super::{Scale, commas};
-use crate::text::{TOO_DEEP, toml_problem};
+use crate::text::{TOO_DEEP, code_fence_problem, toml_problem};
 use std::ops::Range;
 use toml::de::{DeTable, Error};
 
@@ -133,8 +133,8 @@ fn comma_advice(statement: &str) -> Option<String> {
 
 fn explain(line: &str, parser_message: &str) -> String {
     let Some((key, value)) = key(line).zip(line.split_once('=').map(|(_, v)| v.trim())) else {
-        return if line.starts_with("```") {
-            "this line is a Markdown code fence, so remove it".into()
+        return if let Some(problem) = code_fence_problem(line) {
+            problem.into()
         } else if line.starts_with('[') && !line.contains(']') {
             format!("the closing bracket is missing; write `{}]`", line.trim_end())
         } else if parser_message == TOO_DEEP {

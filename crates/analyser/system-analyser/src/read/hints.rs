@@ -315,8 +315,8 @@ pub(super) fn syntax_error(line: &str, message: &str) -> String {
     let line = line.trim();
     let key = line.split(['=', '#']).next().unwrap_or_default();
     let values = values(line);
-    if line.starts_with("```") {
-        "this line is a Markdown code fence, so remove it".into()
+    if let Some(problem) = judge::text::code_fence_problem(line) {
+        problem.into()
     } else if key.starts_with('{') && !line.contains('=') {
         format!("this looks like JSON, {USE_TOML}")
     } else if line == "---" || key.contains(": ") || key.ends_with(':') {
