@@ -43,7 +43,8 @@ pub(super) fn fresh_clone(source: &Shell) -> Result<()> {
     sandbox.expect_no_stray_files()
 }
 
-/// `dsr` must fit on crates.io, and create the same folder whether it is installed from its package or from git.
+/// `dsr` must fit on crates.io, and create the same folder whether it is installed from its package, from a shallow
+/// clone or from git.
 pub(super) fn package(source: &Shell) -> Result<()> {
     let sandbox = Sandbox::with_working_tree(source)?;
     let (sh, clone) = (&sandbox.sh, sandbox.sh.current_dir());
@@ -56,10 +57,13 @@ pub(super) fn package(source: &Shell) -> Result<()> {
         "the package is too large for crates.io"
     );
     cmd!(sh, "tar -xzf {package}").run()?;
+    let url = format!("file://{}", clone.display());
+    cmd!(sh, "git clone --quiet --depth 1 {url} dsr-source").run()?;
     isolate_git_cache(&sandbox)?;
     for (root, origin) in [
         ("package", format!("--path={name}")),
-        ("git", format!("--git=file://{}", clone.display())),
+        ("shallow", "--path=dsr-source/crates/dsr".into()),
+        ("git", format!("--git={url}")),
     ] {
         cmd!(
             sh,
@@ -69,7 +73,7 @@ pub(super) fn package(source: &Shell) -> Result<()> {
         let dsr = sandbox.path().join(root).join("bin/dsr");
         cmd!(sh, "{dsr} new {root}/folder").run()?;
     }
-    Ok(cmd!(sh, "diff --recursive package/folder git/folder").run()?)
+    Ok(cmd!(sh, "diff --recursive --from-file=package/folder shallow/folder git/folder").run()?)
 }
 
 /// The example in `docs/own-workbook` must print its documented verdict, and pass once its answer is corrected.

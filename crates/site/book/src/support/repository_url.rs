@@ -2,9 +2,9 @@
 //!
 //! ```text
 //! <!-- if repository -->
-//! Run `cargo install --git {{repository}} dsr`.
+//! Run `git clone --depth 1 {{repository}}`.
 //! <!-- else -->
-//! In a clone, run `cargo install --path crates/dsr`.
+//! Clone the repository.
 //! <!-- end if -->
 //! ```
 //!
