@@ -1,5 +1,5 @@
 // @ts-check
-// The Evaluate page: one prediction at a time, the class view and the assessed capstone.
+// The Predict page: one prediction at a time, the class view and the assessed capstone.
 import { pathToFileURL } from 'node:url';
 import { BOOK } from '../book.mjs';
 import { dataOf, stepOf } from '../learner.mjs';

@@ -1,5 +1,5 @@
 // @ts-check
-// Saving and opening worksheet.toml on the Evaluate page.
+// Saving and opening worksheet.toml on the Predict page.
 import { readFileSync } from 'node:fs';
 import { AT_ROOT } from '../local-storage.mjs';
 import { FIRST } from '../sample-designs.mjs';

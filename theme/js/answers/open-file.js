@@ -11,7 +11,7 @@ const BOOK = 'distributed-systems-reasoning';
 const SCHEMA = 1;
 const MAX_JSON_BYTES = 32 * 1024 * 1024;
 
-/** Another button opens a single worksheet, on its design's Evaluate page. */
+/** Another button opens a single worksheet, on its design's Predict page. */
 export class SingleWorksheet extends Error {
   /** @param {string} design Its number. */
   constructor(design) {

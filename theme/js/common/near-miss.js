@@ -1,5 +1,5 @@
 // A result can differ a little from a correct estimate, so a miss that narrow says nothing about the reasoning.
-// The Evaluate page, the projector and the room's phones share this rule. It changes no score.
+// The Predict page, the projector and the room's phones share this rule. It changes no score.
 import { sideOf } from './marking.js';
 
 /** The largest distance from a bound, as a fraction of that bound. */

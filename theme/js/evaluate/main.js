@@ -1,4 +1,4 @@
-// Switches the Evaluate page between one question at a time and the class view, which shows results only on request.
+// Switches the Predict page between one question at a time and the class view, which shows results only on request.
 //
 // The results are JSON in `.worksheet-results`, which counts as a spoiler section. Readers without JavaScript find them
 // in the debrief.

@@ -1,6 +1,6 @@
 // Collects the reader's committed intervals, and has the Rust code behind `cargo learn calibration` score and draw them.
 //
-// It uses first commits and claims, and leaves out any result that the Evaluate page is still holding back.
+// It uses first commits and claims, and leaves out any result that the Predict page is still holding back.
 import * as Records from '../answers/records.js';
 import { count, make } from '../common/make.js';
 import { pair } from '../common/values.js';
@@ -11,7 +11,7 @@ const MAX_UNFOLDED_ROWS = 8;
 /** A worksheet or two says more about the design than about the reader. */
 const MIN_ASSESSED_INTERVALS = 20;
 
-/** Whether the Evaluate page is still holding back every result. @param {Design} design @param {Partial<StoredWorksheet>} worksheet */
+/** Whether the Predict page is still holding back every result. @param {Design} design @param {Partial<StoredWorksheet>} worksheet */
 function isWithheld({ number, assessed }, worksheet) {
   if (Records.hasSeenResults(number)) return false;
   return spoilers.isClassView() || spoilers.awaitsVerdict(worksheet, assessed);

@@ -12,7 +12,7 @@ function setUp() {
     try {
       return JSON.parse(store.get(key) ?? '').verdict ?? {};
     } catch {
-      return {}; // Nothing is saved, or the Evaluate page will report the damage.
+      return {}; // Nothing is saved, or the Predict page will report the damage.
     }
   }
 

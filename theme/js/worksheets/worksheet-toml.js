@@ -1,4 +1,4 @@
-// Converts between a stored worksheet and worksheet.toml, for the Evaluate page and for exports of all answers.
+// Converts between a stored worksheet and worksheet.toml, for the Predict page and for exports of all answers.
 import { parseAsTyped, quoted } from '../common/toml.js';
 import * as typed from '../common/typed.js';
 import { date, pair } from '../common/values.js';

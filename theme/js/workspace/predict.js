@@ -1,4 +1,4 @@
-// The predict step is solved on the Evaluate page. Its workspace has the status, the hints and a link there.
+// The predict step is solved on the Predict page. Its workspace has the status, the hints and a link there.
 import * as Status from '../answers/status.js';
 import { make } from '../common/make.js';
 import { isCommitted } from '../worksheets/gates.js';

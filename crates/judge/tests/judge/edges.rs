@@ -102,7 +102,7 @@ fn read(body: &str) -> Result<Sheet, String> {
     Sheet::parse(&format!("{HEAD}{body}"), "99-x", &["p", "q", "r"].map(question))
 }
 
-/// `tests/unit/intervals.test.mjs` runs the same table against the Evaluate page.
+/// `tests/unit/intervals.test.mjs` runs the same table against the Predict page.
 #[test]
 fn worksheet_cases_shared_with_the_browser() {
     let cases: Vec<serde_json::Value> = serde_json::from_str(include_str!("../worksheet-cases.json")).unwrap();

@@ -1,4 +1,4 @@
-//! Parses a design's `predictions.toml`: what the Evaluate page shows with each worksheet question and its result.
+//! Parses a design's `predictions.toml`: what the Predict page shows with each worksheet question and its result.
 
 use design_schema::manifest::{Manifest, Step, StepKind, ever};
 use serde::Deserialize;
@@ -20,7 +20,7 @@ pub(crate) struct Predictions {
     pub short_version: Option<String>,
     /// Prompts for the verdict, by field, in place of the general ones.
     pub verdict: BTreeMap<String, String>,
-    /// Terms that the questions use. The Evaluate page also lists them together.
+    /// Terms that the questions use. The Predict page also lists them together.
     definitions: BTreeMap<String, String>,
     /// Facts repeated from the brief or the dossier.
     reminders: BTreeMap<String, String>,

@@ -34,7 +34,7 @@ pub(super) fn field(cx: &Cx<'_>, page: &Page, args: &str) -> Result<String, Stri
     ))
 }
 
-/// The debrief's decision and what would reverse it, as spoiler data for the Evaluate page.
+/// The debrief's decision and what would reverse it, as spoiler data for the Predict page.
 pub(super) fn model_data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<String, String> {
     let mut answers = serde_json::Map::new();
     let debrief = format!("designs/{}/debrief.md", design.manifest.folder());

@@ -1,4 +1,4 @@
-//! Renders the results of a worksheet's questions, which the Evaluate page reveals one at a time.
+//! Renders the results of a worksheet's questions, which the Predict page reveals one at a time.
 
 use super::{Cx, Page, blocks, inline};
 use crate::content::catalogue::Entry;
@@ -28,7 +28,7 @@ pub(super) fn data(cx: &Cx<'_>, page: &mut Page, design: &Entry) -> Result<Strin
     ))
 }
 
-/// `{{explanation 04.stall_tries}}`: the explanation that the Evaluate page gives for a result.
+/// `{{explanation 04.stall_tries}}`: the explanation that the Predict page gives for a result.
 pub(super) fn explanation(cx: &Cx<'_>, page: &mut Page, args: &str) -> Result<String, String> {
     let (design, id) = inline::dotted(cx.catalogue, args)?;
     if !page.allows_spoilers(cx) {

@@ -203,7 +203,7 @@ fn design(root: &Path, entry: &Entry, api: &mut Api) -> Result<Value> {
     }))
 }
 
-/// The questions without their mechanisms, which only the Evaluate page needs.
+/// The questions without their mechanisms, which only the Predict page needs.
 fn questions(manifest: &Manifest) -> Value {
     let fields = |q: &Question| json!({ "id": q.id, "text": q.text, "unit": q.unit, "scale": q.scale, "fact": q.fact });
     let all = manifest.questions.iter().map(|item| {

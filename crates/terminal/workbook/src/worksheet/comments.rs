@@ -7,8 +7,8 @@ use judge::worksheet::{Axis, Item, Question};
 /// The widest line of a comment, in characters.
 const WIDTH: usize = 100;
 
-/// A worksheet can add this to a question's wording. It is not in `design.toml`, which the Evaluate page itself shows.
-const SEE_THE_PAGE: &str = " (“Before you start”, on the Evaluate page, describes this scenario in full.)";
+/// A worksheet can add this to a question's wording. It is not in `design.toml`, which the Predict page itself shows.
+const SEE_THE_PAGE: &str = " (“Before you start”, on the Predict page, describes this scenario in full.)";
 
 /// A change to a question's text.
 #[derive(Debug, PartialEq, Eq)]

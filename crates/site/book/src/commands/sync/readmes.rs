@@ -118,7 +118,7 @@ fn index(catalogue: &Catalogue) -> String {
     text + &format!("\nThere are {steps} steps in all. The times include reading the design's pages in the book.\n")
 }
 
-/// The page's brief, followed by the notes that the Evaluate page shows with the worksheet's questions.
+/// The page's brief, followed by the notes that the Predict page shows with the worksheet's questions.
 fn brief(
     catalogue: &Catalogue,
     simulator: &Simulator,
