@@ -9,12 +9,12 @@ import { FILES, KINDS, identify, tallies } from '../../theme/js/answers/kinds.js
 import { store } from '../../theme/js/common/store.js';
 
 /** The kinds that no release has written yet. @type {string[]} */
-const UNRELEASED = ['dsr.show.short.NN', 'dsr.short-fix'];
+const UNRELEASED = [];
 
 const at = path => new URL(`../../${path}`, import.meta.url);
 const read = path => readFileSync(at(path), 'utf8');
 const DOC = read('docs/stored-formats.md');
-const RELEASED = JSON.parse(read('tests/browser/fixtures/releases/0.17.0/storage.json'));
+const RELEASED = JSON.parse(read('tests/browser/fixtures/releases/0.18.0/storage.json'));
 
 const SAMPLES = {
   NN: '04',
@@ -118,7 +118,8 @@ test('an import never shows a key, whether its value is sound, damaged or from a
 });
 
 test('an import names each of a release’s records in words', async () => {
-  for (const [key, text] of Object.entries(RELEASED).filter(([name]) => !name.startsWith('dsr.history.'))) {
+  for (const [key, text] of Object.entries(RELEASED)) {
+    if (key.startsWith('dsr.history.') || identify(key).kind.staysHere) continue;
     store.clear();
     const summary = (await Backup.restore({ [key]: text })).join(' ');
     const isOtherVote = key.startsWith('dsr.version.debate.');

@@ -21,7 +21,16 @@ const PAGES = {
   'dsr.reality.r8': ['reality/r8-server-said-ok.html', '.reality-title:has-text("You got")'],
   'dsr.race.09.1': ['designs/09-lease-service/debrief.html?play#race-1', '#race-1 button:has-text("See my win")'],
   'dsr.race.07.1': ['designs/07-quorum-store/debrief.html?play#race-1', '#race-1 button:has-text("See my win")'],
+  'dsr.show.short.09': ['index.html', '.resume:has-text("Short version of 09, step 3")'],
+  'dsr.show.short.06': ['designs/06-backlogged-pipeline/debrief.html?gate', '.gate[data-essay][open]'],
+  'dsr.review.07': ['reviews/07.html', '.review-steps:has-text("comment in 0.18.0")'],
+  'dsr.version.06.operate.0000000000000000': [
+    'designs/06-backlogged-pipeline/exercise.html#workspace-operate',
+    '.workspace.current button:has-text("Other versions (1)")',
+  ],
+  'dsr.system.myphxpep': ['own-system.html', '.own-picture:has-text("order (33%)")'],
 };
+const PLACE = '.learn/place.json';
 
 /** @param {string} text */
 function valueOf(text) {
@@ -44,6 +53,8 @@ function lasting(entries) {
     }
     if (typeof value === 'object') for (const field of ['last', 'parent', 'isStarter', 'judged']) delete value[field];
   }
+  // A backup omits the record of the last backup.
+  delete values['dsr.backup'];
   // A visit can add a page to those read, and move the reader along their path.
   values['dsr.read'].pages = expect.arrayContaining(values['dsr.read'].pages);
   if (values['dsr.path']) values['dsr.path'] = expect.stringMatching(`^${values['dsr.path'].split(' ')[0]} `);
@@ -61,6 +72,7 @@ function answersIn(zip) {
       const text = strFromU8(bytes);
       // Each export numbers the kept versions afresh, so their text identifies them.
       const name = path.replace(/(?<=\/kept\/\w+\.)\d+/, () => text);
+      if (path === PLACE) return [name, parsed(JSON.parse(text).records)];
       return [name, path.endsWith('.toml') ? parse(text) : text];
     }),
   );
@@ -72,7 +84,10 @@ async function expectRestores(learner, backup, expected) {
   const { message } = await learner.importOnYourData(backup);
   expect(message).toContain('Imported: ');
   expect(message).not.toMatch(/Skipped|newer release|no place|dsr\./);
-  expect(parsed(await page.evaluate(() => ({ ...localStorage })))).toMatchObject(lasting(expected));
+  const [restored, kept] = [parsed(await page.evaluate(() => ({ ...localStorage }))), lasting(expected)];
+  // An import lists the solved steps in the book's order.
+  for (const values of [restored, kept]) values['dsr.solved']?.steps.sort();
+  expect(restored).toMatchObject(kept);
 }
 
 test.use(AT_ROOT);
@@ -84,7 +99,7 @@ for (const release of readdirSync(FOLDER)) {
   /** @type {Record<string, string>} */
   const storage = JSON.parse(readFileSync(sample('storage.json'), 'utf8'));
   // These have the oldest backup, the oldest zip file, and the most kinds in each form of backup.
-  const tag = ['0.1.0', '0.9.0', '0.16.0', '0.17.0'].includes(release) ? [] : ['@nightly'];
+  const tag = ['0.1.0', '0.9.0', '0.16.0', '0.18.0'].includes(release) ? [] : ['@nightly'];
 
   test(
     `the storage of ${release} opens, and is backed up and exported whole`,
@@ -102,7 +117,11 @@ for (const release of readdirSync(FOLDER)) {
       await expectRestores(elsewhere, backup, storage);
       const exported = answersIn(await learner.download('Export answers'));
       expect(exported).toHaveProperty(['exercises/01-photo-store/worksheet.toml']);
-      if (zip) expect(exported).toMatchObject(answersIn(zip));
+      if (!zip) return;
+      const released = answersIn(zip);
+      // The visits have changed the reader's place.
+      delete released[PLACE];
+      expect(exported).toMatchObject(released);
     },
   );
 

@@ -3,7 +3,7 @@
 use super::page::{fields, look, set};
 use serde_json::Value;
 use system_analyser::action::Effect;
-use system_analyser::description::{FaultKind, FaultTarget, Kind, LoadBalancing, Quorum};
+use system_analyser::description::{Ejection, FaultKind, FaultTarget, Kind, LoadBalancing, Quorum};
 use system_analyser::parameters::Tunable;
 use system_analyser::{EXAMPLES, System, read};
 
@@ -68,6 +68,30 @@ fn the_responses_of_release_0_17_0_keep_their_meaning() {
     assert_eq!((end.at, &end.effect), (60.0, &Effect::EndFault));
     let times: Vec<_> = throttle.actions.iter().map(|action| action.at).collect();
     assert_eq!(times, [60.0, 60.0, 180.0]);
+}
+
+#[test]
+fn the_keys_that_release_0_18_0_added_keep_their_meaning() {
+    let system = read(include_str!("../released/proxy.toml")).unwrap();
+    let guesses = [
+        "self_check",
+        "load.rate",
+        "route.order.slo",
+        "component.api.concurrency",
+    ];
+    assert_eq!(system.guesses, guesses);
+    assert_eq!(
+        system.accepted_risks,
+        [("api:frozen".into(), "We restart by hand".into())]
+    );
+    // Orders average 10/s, peak at three times that, and are a third of the load.
+    assert!((system.load.per_s - 90.0).abs() < 1e-9, "{:?}", system.load);
+    let [proxy, api, jobs, _] = &system.components[..] else {
+        panic!()
+    };
+    assert!(proxy.cancel_on_disconnect && api.refuses_when_down && jobs.is_priced_per_request);
+    let ejection = Ejection { failures: 3.0, duration: 15.0, counts_errors: true };
+    assert_eq!((api.ejection, jobs.redelivery_delay), (Some(ejection), 30.0));
 }
 
 #[test]

@@ -161,6 +161,25 @@ fn a_file_from_release_0_17_0_that_stopped_on_the_totals_has_every_round_closed(
 }
 
 #[test]
+fn a_file_from_release_0_18_0_keeps_its_first_rounds_closed_and_its_second_rounds_open() {
+    let folder = folder_with(include_bytes!("../fixtures/room-0.18.0.sqlite"));
+    let room = Room::resume(folder.path(), &[]);
+    let phone = format!("{:032}", 1);
+    for slide in ["debate-vote", "first"] {
+        room.go_in("review", slide);
+        assert_eq!(room.projector()["closed"], true, "{slide}");
+    }
+    // The file's votes have the sequence numbers 1 and 2.
+    for (show, slide, side, sequence) in [("review", "closing", "reject", 3), ("10", "debate-revote", "a", 4)] {
+        room.go_in(show, slide);
+        let vote = json!({ "design": DESIGN, "round": "second", "side": side, "sequence": sequence });
+        room.request_ok(&phone, "vote", Some(vote));
+    }
+    room.go_to_phase("result");
+    assert_eq!(room.tally()["totals"], json!([[0, 1], [1, 0]]));
+}
+
+#[test]
 fn a_file_from_before_debates_accepts_votes() {
     let folder = folder_with(include_bytes!("../fixtures/room-0.3.0.sqlite"));
     let room = Room::resume(folder.path(), &[]);

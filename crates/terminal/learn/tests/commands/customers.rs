@@ -1,6 +1,6 @@
 //! Tests of a step's two optional customers, which these tests add to design 02.
 
-use crate::fixture::{Fixture, OPERATE, Stub, save, tests_of};
+use crate::fixture::{Fixture, OPERATE, Stub, copy, save, tests_of};
 use crate::prices::{below_headline, declare, priced};
 use crate::scorecards::{STEP, report};
 use judge::customers::{CONFLICT, QUESTION};
@@ -8,6 +8,7 @@ use judge::report::Direction;
 use judge::score::Score;
 use serde_json::Value;
 use std::fs;
+use workbook::workspace::source_root;
 
 const TESTS: &str = "
 /// Search: people give up.
@@ -98,6 +99,22 @@ fn a_pass_asks_for_the_missed_customer_and_a_win_shows_what_the_other_lost() {
 
     fixture.learn(&["reset", "02/operate"]);
     assert!(shown(&fixture, &["customers", "02"]).contains("Try for Search"));
+}
+
+/// That release's `learn` wrote the records, from these tests' stubbed scores: a first pass, and then [`WIN`].
+#[test]
+fn the_records_of_release_0_18_0_keep_the_short_version_the_passing_answer_and_the_scores() {
+    let fixture = with_customers();
+    let records = source_root().join("crates/terminal/learn/tests/commands/before/learn-0.18.0");
+    copy(&records, &fixture.path(".learn"));
+    shown(&fixture, &["debrief", "02"]);
+    shown(&fixture, &["restore", "02/operate"]);
+    assert_eq!(fixture.read(OPERATE), "// \"written\" in 0.18.0\nfn answer() {}\n");
+    for (delay, cost, outcome) in [(4.0, 10.0, "Search: delay went from 20 to 4."), (20.0, 2.0, WIN)] {
+        serve(&fixture, delay, cost);
+        let out = shown(&fixture, &["customers"]);
+        assert!(out.contains(outcome), "{out}");
+    }
 }
 
 #[test]
