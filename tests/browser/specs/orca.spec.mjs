@@ -31,9 +31,7 @@ test('a reader predicts, plays a race and hears a verdict @nightly', async ({ or
     await orca.saysAfterKeys('shift+Tab', /from \(.+\) entry/);
     await orca.saysAfterKeys('4 0 0 Return 8 0 0', /Read as 400 to 800/);
     await orca.saysAfterKeys('Return', /Result: .*Miss/);
-    await focus('.guide-body [value=all_tries_of_all]', /radio button/);
-    await orca.saysAfterKeys('space', /selected/);
-    await focus('.guide-body form .btn');
+    await focus('.guide-body [value=all_tries_of_all]');
     await orca.saysAfterKeys('Return', /You found the cause/);
   });
 
