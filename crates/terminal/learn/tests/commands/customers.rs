@@ -101,7 +101,7 @@ fn a_pass_asks_for_the_missed_customer_and_a_win_shows_what_the_other_lost() {
     assert!(shown(&fixture, &["customers", "02"]).contains("Try for Search"));
 }
 
-/// That release's `learn` wrote the records, from these tests' stubbed scores: a first pass, and then [`WIN`].
+/// Release 0.18.0's `learn` wrote these records, from the stubbed scores: a first pass, and then [`WIN`].
 #[test]
 fn the_records_of_release_0_18_0_keep_the_short_version_the_passing_answer_and_the_scores() {
     let fixture = with_customers();
