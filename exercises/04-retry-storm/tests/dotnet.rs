@@ -25,8 +25,9 @@ fn dotnet_passes_with_your_settings() {
         );
     }
     let defaults = Alternative { answer: "defaults".into(), scores: default_scores() };
-    let reports = scenarios::ALL.map(|(test, scenario)| {
-        let report = run(test, scenario);
+    let runs = scenarios::ALL.map(|(test, scenario)| std::thread::spawn(move || run(test, scenario)));
+    let reports = runs.map(|thread| {
+        let report = thread.join().expect("the scenario finished");
         show(&results(&report, &defaults.scores));
         report
     });
