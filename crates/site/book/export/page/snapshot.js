@@ -8,6 +8,7 @@ import { extractFigures } from './figures.js';
 import { replaceForms } from './forms.js';
 import { extractFormulas } from './formulas.js';
 import { adaptFrontPage } from './front-page.js';
+import { adaptLibraries } from './libraries.js';
 import { anchor, rewriteLinks } from './links.js';
 import { moveSpoilers, replaceGates, splitSections } from './spoilers.js';
 import { replaceWithStills } from './stills.js';
@@ -97,6 +98,7 @@ export async function snapshot(context) {
   await addStarters(main);
   adaptFrontPage(main);
   adaptDrill(main);
+  adaptLibraries(main);
   for (const part of all(main, WEB_ONLY)) part.remove();
   writeCitationMarks(main);
   replaceGates(main);
