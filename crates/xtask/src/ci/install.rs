@@ -73,7 +73,11 @@ pub(super) fn package(source: &Shell) -> Result<()> {
         let dsr = sandbox.path().join(root).join("bin/dsr");
         cmd!(sh, "{dsr} new {root}/folder").run()?;
     }
-    Ok(cmd!(sh, "diff --recursive --from-file=package/folder shallow/folder git/folder").run()?)
+    Ok(cmd!(
+        sh,
+        "diff --recursive --from-file=package/folder shallow/folder git/folder"
+    )
+    .run()?)
 }
 
 /// The example in `docs/own-workbook` must print its documented verdict, and pass once its answer is corrected.
