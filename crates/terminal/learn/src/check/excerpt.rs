@@ -121,6 +121,6 @@ fn may_print(session: &Session, at: StepId, folder: &Path) -> bool {
         |line: &str| !line.trim_start().starts_with("//") && WAYS_TO_PRINT.iter().any(|way| line.contains(way));
     session.catalogue.kind(at) != StepKind::Predict
         && sources::files(folder)
-            .filter(|file| !other_answers.contains(file))
+            .filter(|file| !other_answers.contains(file) && !file.starts_with(folder.join("tests")))
             .any(|file| workbook::read_text(&file).is_ok_and(|text| text.lines().any(prints)))
 }

@@ -172,3 +172,16 @@ fn a_calculate_step_shows_the_failing_case_or_else_says_that_it_does_not() {
         assert!(out.contains(&expected), "{out}");
     }
 }
+
+#[test]
+fn a_test_file_that_prints_does_not_cause_a_rerun() {
+    // Any rerun would show this.
+    let fixture = printing(|_| vec![Stub::Print("delay = 12\n".into())]);
+    save(&fixture, "src/step4_operate.rs", "// silent");
+    fail(&fixture, "step4_operate", 0, "too slow");
+    for (file, is_rerun) in [("tests/optional.rs", false), ("src/helper.rs", true)] {
+        save(&fixture, file, "println!();");
+        let out = fixture.learn(&["check", "02/operate"]).out;
+        assert_eq!(out.contains("delay = 12"), is_rerun, "{file}: {out}");
+    }
+}
