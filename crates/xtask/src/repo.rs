@@ -31,6 +31,7 @@ pub(crate) const RELEASES: &[Release] = &[
     Release { version: "0.15.0", commit: "4c3f2a76", has_archive: true },
     Release { version: "0.16.0", commit: "ca2f67de", has_archive: true },
     Release { version: "0.17.0", commit: "1c68a2ee", has_archive: true },
+    Release { version: "0.18.0", commit: "5439e012", has_archive: true },
 ];
 
 /// The oldest release whose Rust answers and courses must keep working.
