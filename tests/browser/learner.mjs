@@ -91,9 +91,9 @@ export class Learner {
     }, tests);
   }
 
-  /** Waits for the current run to end. */
+  /** Waits for the current run to end, with the tests and the diagnosis that follow a failure. */
   state() {
-    return this.page.locator('.workspace.current:not([data-state=running])').getAttribute('data-state');
+    return this.page.locator('.workspace.current:not([data-state=running], [data-pending])').getAttribute('data-state');
   }
 
   /** @param {string} [source] */

@@ -60,6 +60,7 @@ test('a short version in code ends in an achievement, and the whole design then 
   await page.locator('.path-bar').getByText('Next: Fix it in Rust').click();
   await learner.press('Read your task');
   await expect(learner.help).toContainText('cache');
+  expect(await learner.state()).toBe('fails');
   await learner.expectAccessible();
   expect(await learner.run(stepOf(CACHE, 'operate').solution)).toBe('passes');
   await expect(page.locator('.workspace-price')).toContainText('rejects');

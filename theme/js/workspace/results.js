@@ -1,15 +1,20 @@
 // The tabs that show a run, and the checklist that leads into them.
+//
+// A failure is shown while its later tests run. The Result tab is in order of arrival, so that nothing moves the verdict.
 import { button, make } from '../common/make.js';
 import { shortView } from '../short-version/view.js';
 import { Checklist } from './checklist.js';
 import * as Dom from './dom.js';
 import { ExampleFinder } from './example-finder.js';
 import { ExamplePanel } from './example.js';
+import { redraw } from './later-result.js';
+import { PendingWork, finishedSoFar } from './pending-work.js';
 import * as Replay from './replay.js';
 import * as Runner from './runner.js';
 import * as Scorecard from './scorecard.js';
 import { Tabs } from './tabs.js';
 import * as Verdict from './verdict.js';
+/** @import { PageError } from '../answers/downloads.js' */
 
 export class Results {
   /** @type {StepRun | undefined} */
@@ -22,18 +27,20 @@ export class Results {
   #lastFailed = [];
   /** @type {ExampleFinder | undefined} */
   #finder;
-  /** The failure that the Details tab is showing, if it can have an example. @type {string | undefined} */
-  #detailedFailure;
+  /** What the Details tab is showing. @type {TestOutcome | undefined} */
+  #detailed;
   #isOpen = true;
+  #pendingWork;
   #verdict = make('div');
   #extras = make('div');
   #details = make('div');
-  #scorecard = make('div');
+  #scorecard = make('div', { className: 'workspace-scorecard', tabIndex: -1 });
 
   /** @param {ExerciseStep} step @param {HTMLElement} followUp Goes directly below the verdict. @param {ResultActions} actions */
   constructor(step, followUp, actions) {
     this.step = step;
     this.actions = actions;
+    this.#pendingWork = new PendingWork(step, actions.cancel);
     this.replay = Replay.panel(step);
     this.example = new ExamplePanel(step);
     this.detailsExample = new ExamplePanel(step);
@@ -52,7 +59,7 @@ export class Results {
         onHide: () => {
           this.replay.clear();
           this.checklist.highlight();
-          this.#detailedFailure = undefined;
+          this.#detailed = undefined;
           this.#finder?.abandon(this.run?.failure?.verdict.test);
         },
       },
@@ -64,7 +71,7 @@ export class Results {
   showMessage(message) {
     if (this.run?.outcomes.length) this.#previous = this.run;
     this.run = undefined;
-    this.abandonExamples();
+    this.#abandonExamples();
     this.#finder = undefined;
     this.#verdict.replaceChildren(message);
     this.#extras.replaceChildren();
@@ -79,27 +86,54 @@ export class Results {
     this.tabs.redraw();
   }
 
-  /** @param {StepRun} run */
+  /** Shows a run, or more of the one that is showing. If it has pending work, `end` must follow. @param {StepRun} run */
   show(run) {
-    const { step, actions } = this;
+    const earlier = this.run;
     const { failure, outcomes } = (this.run = run);
-    if (this.#previous?.source === run.source) this.#previous = undefined;
     const failed = outcomes.filter(outcome => !outcome.verdict.passed && this.#hasReplay(outcome));
     if (run.state === 'fails') this.#lastFailed = failed.map(({ verdict }) => verdict.test);
-    this.#chosen = (failure ?? this.#fixedIn(run))?.verdict.test ?? this.#chosen;
+    if (!earlier) this.#begin(run);
+    // Drawing a part again would lose the reader's selection or focus in it.
+    if (!earlier || failure !== earlier.failure)
+      this.#verdict.replaceChildren(Verdict.render(this.step, run, this.#changedVerdicts(run), this.actions));
+    // Drawing the Details tab would also restart its replay.
+    const areDetailsCurrent = earlier?.card && this.#detailed && outcomes.includes(this.#detailed);
+    if (!areDetailsCurrent) this.tabs.redraw();
+    if (run.pending) this.#pendingWork.showRunning(run);
+    else this.end();
+  }
+
+  /** Adds what needs every test, or says why it is missing. @param {PageError} [error] What stopped the pending work. */
+  end(error) {
+    const { run } = this;
+    if (!run) return;
+    const { failure, outcomes, pending } = run;
     this.checklist.show(outcomes, { previous: this.#previous });
-    this.#finder ??= new ExampleFinder(Runner.submission(step, run.source));
-    this.#verdict.replaceChildren(Verdict.render(step, run, this.#changedVerdicts(run), actions));
+    if (pending) this.#pendingWork.showStopped(run, error);
+    else this.#pendingWork.clear();
+    if (pending === 'tests') return;
+    this.#extras.append(
+      run.state === 'fails' ? this.#changedVerdicts(run) : '',
+      ...Verdict.output(failure?.output ? '' : outcomes.map(({ output }) => output).join('')),
+      failure?.verdict.example_pending ? this.example.element : '',
+      ...Scorecard.changes(run, this.#previous),
+    );
+    this.#showExamples();
+  }
+
+  /** Draws the parts that later tests can't change. @param {StepRun} run */
+  #begin(run) {
+    const { source, failure, outcomes } = run;
+    if (this.#previous?.source === source) this.#previous = undefined;
+    this.#chosen = (failure ?? this.#fixedIn(run))?.verdict.test ?? this.#chosen;
+    this.#finder = new ExampleFinder(Runner.submission(this.step, source));
     const lessons = failure ? [] : outcomes.map(({ verdict }) => verdict.observed).filter(Boolean);
     this.#extras.replaceChildren(
       this.#suggestions(run),
-      failure?.verdict.example_pending ? this.example.element : '',
       ...lessons.map(text => make('p', {}, ...Dom.withCode(Dom.capitalise(text)))),
-      ...Verdict.output(failure?.output || outcomes.map(({ output }) => output).join('')),
-      ...Scorecard.changes(run, this.#previous),
+      ...Verdict.output(failure?.output),
+      this.#pendingWork.element,
     );
-    this.tabs.redraw();
-    this.#showExamples();
   }
 
   /** Examples are requested only while the step is open. @param {boolean} isOpen */
@@ -107,10 +141,10 @@ export class Results {
     if (isOpen === this.#isOpen) return;
     this.#isOpen = isOpen;
     if (isOpen) this.#showExamples();
-    else this.abandonExamples();
+    else this.#abandonExamples();
   }
 
-  abandonExamples() {
+  #abandonExamples() {
     this.#finder?.abandon();
     this.example.clear();
     this.detailsExample.clear();
@@ -119,8 +153,9 @@ export class Results {
   #showExamples() {
     if (!this.#finder || !this.#isOpen) return;
     const verdict = this.run?.failure?.verdict;
-    if (verdict?.example_pending) void this.example.show(this.#finder, verdict.test);
-    if (this.#detailedFailure) void this.detailsExample.show(this.#finder, this.#detailedFailure);
+    if (verdict?.example_pending && !this.run?.pending) void this.example.show(this.#finder, verdict.test);
+    const detailed = this.#detailed?.verdict;
+    if (detailed?.example_pending) void this.detailsExample.show(this.#finder, detailed.test);
   }
 
   /** @param {StepRun} run */
@@ -178,6 +213,11 @@ export class Results {
   }
 
   /** @param {string} test */
+  #outcomeOf(test) {
+    return this.run?.outcomes.find(({ verdict }) => verdict.test === test);
+  }
+
+  /** @param {string} test */
   #choose(test) {
     this.#chosen = test;
     this.tabs.select('Details', true);
@@ -188,28 +228,30 @@ export class Results {
     const test = this.#chosen ?? run?.outcomes[0]?.verdict.test ?? step.checks?.[0]?.test ?? '';
     const { title, about, limits } = Verdict.checkOf(step, test);
     const passed = Verdict.passedIn(run?.outcomes, test);
-    const outcome = run?.outcomes.find(({ verdict }) => verdict.test === test);
+    const outcome = (this.#detailed = this.#outcomeOf(test));
     const box = Verdict.box(passed, title || 'No results yet', about && Dom.note(...Dom.withCode(about)));
     this.#details.replaceChildren(box);
     this.checklist.highlight(test);
     this.replay.clear();
-    this.#detailedFailure = outcome?.verdict.example_pending ? test : undefined;
     this.#showExamples();
     if (run && outcome && passed !== undefined) {
       box.append(
         Scorecard.ofTest(test, run.card, this.#previous?.card),
-        ...Verdict.findings(outcome, run, this.actions),
-        this.#detailedFailure ? this.detailsExample.element : '',
+        ...Verdict.findings(step, outcome, this.actions),
+        outcome.verdict.example_pending ? this.detailsExample.element : '',
       );
       if (this.#hasReplay(outcome)) this.replay.show(run.source, test);
     } else {
-      box.append(limits.length ? Dom.list(limits) : '', Dom.note('Run your code to see how it does.'));
+      const advice = run?.pending === 'tests' ? 'This has no result yet.' : 'Run your code to see how it does.';
+      box.append(limits.length ? Dom.list(limits) : '', Dom.note(advice));
     }
   }
 
   #drawScorecard() {
-    const { card, isScratch = false } = this.run ?? {};
-    this.#scorecard.replaceChildren(...(card?.rows.length ? Scorecard.render(card, isScratch) : this.#allLimits()));
+    const { step, run } = this;
+    if (!run?.card?.rows.length) return redraw(this.#scorecard, ...this.#allLimits());
+    const caveat = run.pending === 'tests' ? Dom.note(`This covers ${finishedSoFar(step, run)} so far.`) : '';
+    redraw(this.#scorecard, ...Scorecard.render(run.card, run.isScratch), caveat);
   }
 
   #allLimits() {

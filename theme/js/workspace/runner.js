@@ -3,6 +3,7 @@ import * as Designs from '../answers/designs.js';
 import * as Records from '../answers/records.js';
 import { migrateBest } from '../common/migrate.js';
 import * as Simulator from './simulator.js';
+import { runInOrder, summarise } from './test-order.js';
 
 const { send } = Simulator;
 const MAX_WORKERS = Math.min(navigator.hardwareConcurrency || 2, 8);
@@ -21,32 +22,12 @@ export const submission = (step, source) => ({
 });
 
 /** Runs tests in parallel, without diagnosis. @param {Submission} answer @param {string[]} tests @param {RunOptions} options */
-async function runTests(answer, tests, { signal, onProgress }) {
-  /** @type {TestOutcome[]} */
-  const outcomes = [];
-  const queue = [...tests.entries()];
+function runTests(answer, tests, { signal, ...listeners }) {
   const workers = new AbortController();
   signal?.addEventListener('abort', () => workers.abort(signal.reason));
-  const work = async () => {
-    for (let next = queue.shift(); next; next = queue.shift()) {
-      const [index, test] = next;
-      outcomes[index] = await send('judge', { ...answer, test, skipDiagnosis: true }, workers.signal);
-      // The remaining tests would probably take as long to reach the interpreter's limit.
-      if (outcomes[index].verdict.kind === 'timeout') queue.length = 0;
-      onProgress?.(outcomes.filter(Boolean), tests);
-    }
-  };
-  onProgress?.([], tests);
-  await Promise.all(Array.from({ length: MAX_WORKERS }, work)).finally(() => workers.abort());
-  return outcomes;
-}
-
-/** Reports the first failure in source order, preferring code that is written. @param {TestOutcome[]} outcomes @returns {StepResult} */
-function summarise(outcomes, tests = outcomes.length) {
-  const failures = outcomes.filter(({ verdict }) => !verdict.passed);
-  const failure = failures.find(({ verdict }) => verdict.kind !== 'todo') ?? failures.at(0);
-  if (!failure) return { state: 'passes', tests, outcomes };
-  return { state: failure.verdict.kind === 'todo' ? 'not-written' : 'fails', tests, outcomes, failure };
+  /** @param {string} test */
+  const run = test => send('judge', { ...answer, test, skipDiagnosis: true }, workers.signal);
+  return runInOrder(tests, run, { concurrency: MAX_WORKERS, ...listeners }).finally(() => workers.abort());
 }
 
 /**
@@ -57,10 +38,10 @@ export async function judge(answer, options = {}) {
   const { tests, rejected } = await send('compile', answer, options.signal);
   if (rejected) return { ...summarise([]), state: 'rejected', rejected };
   const names = tests.filter(test => !test.ignored).map(test => test.name);
-  const result = summarise(await runTests(answer, names, options), names.length);
+  const result = await runTests(answer, names, options);
   const { failure } = result;
   if (!failure?.verdict.diagnosis_pending || !options.onFailure) return result;
-  await options.onFailure(result);
+  await options.onFailure({ ...result, pending: 'diagnosis' });
   const diagnosed = await send('judge', { ...answer, test: failure.verdict.test }, options.signal, DIAGNOSIS_TIMEOUT_S);
   // The verdict stands even if the search for its cause does not finish.
   if (diagnosed.verdict.kind === 'timeout') return result;
@@ -100,6 +81,6 @@ export async function customers(step, { source, outcomes }, first, signal) {
   const pair = step.customers?.pair ?? [];
   const tests = pair.map(({ test }) => test);
   const theirs = await runTests(submission(step, source), tests, { signal });
-  const reports = [...outcomes, ...theirs].map(({ verdict }) => verdict);
+  const reports = [...outcomes, ...theirs.outcomes].map(({ verdict }) => verdict);
   return (await send('customers', { customers: pair, reports, first }, signal)).summary;
 }

@@ -3,6 +3,9 @@
 // Its `data-state` is `ready`, `running`, `cancelled`, `not-judged`, `rejected`, `not-written`, `fails` or `passes`. A
 // `PageError`, such as a failed download or a wall-clock timeout, is `not-judged` and records nothing. Neither does a
 // run of the scratch copy.
+//
+// The state is `fails` as soon as the failure is certain. The workspace then has `data-pending` until the later tests
+// and the diagnosis have finished or stopped. An edit lets them finish, because they still explain the verdict.
 import * as Designs from '../answers/designs.js';
 import { PageError } from '../answers/downloads.js';
 import * as Drafts from '../answers/drafts.js';
@@ -26,6 +29,9 @@ import { Tabs } from './tabs.js';
 import { withoutTask } from './task-comment.js';
 import * as Verdict from './verdict.js';
 import * as Versions from './versions.js';
+
+/** @param {StepResult} result */
+const hasVerdict = ({ state }) => state === 'passes' || state === 'fails';
 
 export class CodingStep {
   /** @type {AbortController | undefined} */
@@ -68,6 +74,7 @@ export class CodingStep {
         this.#runButton.focus();
         void this.#run();
       },
+      cancel: () => this.#controller?.abort(),
       showHelp: tab => this.help.select(tab, true),
     });
   }
@@ -149,7 +156,11 @@ export class CodingStep {
   /** @param {boolean} isOpen Whether this is the step that the page shows. */
   setOpen(isOpen) {
     this.results.setOpen(isOpen);
-    if (!isOpen) return;
+    if (!isOpen) {
+      // A run without a verdict carries on, because it may pass.
+      if (this.results.run?.pending) this.#controller?.abort();
+      return;
+    }
     // A hidden editor has no size, so it can't be scrolled until now.
     this.editor.showFunction();
     const isLinked = location.hash.endsWith('-claim');
@@ -178,6 +189,7 @@ export class CodingStep {
     // Showing the graded answer's run first makes it the one that the copy's next run is compared with.
     results.startAgain(this.#welcome);
     if (this.#gradedRun) results.show(this.#gradedRun);
+    if (this.#gradedRun?.pending) results.end();
     if (this.#isScratch) results.showMessage(this.#welcome);
     followUp.show();
     followUp.show(results.run);
@@ -226,6 +238,7 @@ export class CodingStep {
     this.#cancelButton.hidden = state !== 'running';
     this.#status.replaceChildren(...message);
     this.host.dataset.state = state;
+    delete this.host.dataset.pending;
     this.#refresh();
   }
 
@@ -267,56 +280,73 @@ export class CodingStep {
           });
           results.checklist.show(outcomes, { tests });
         },
-        onFailure: async undiagnosed => {
-          await this.#record(undiagnosed, source, signal);
-          this.#say('Changing one setting at a time to find the cause…');
-        },
+        onFailure: partial => this.#receive(partial, source, signal),
       });
-      await this.#record(result, source, signal);
-      this.#finish(result.state);
+      await this.#receive(result, source, signal);
     } catch (error) {
       if (controller !== this.#controller) return;
-      results.abandonExamples();
-      // A failure stands even if the search for its cause is cancelled.
-      if (!results.run) {
-        results.showMessage(
-          signal.aborted
-            ? Verdict.box(undefined, 'Cancelled')
-            : Verdict.notJudged(PageError.from(error), results.actions.retry),
-        );
+      // A failure stands, whatever becomes of the work that follows it.
+      if (results.run?.pending) {
+        results.end(signal.aborted ? undefined : PageError.from(error));
+        delete this.host.dataset.pending;
+        return;
       }
-      this.#finish(results.run?.state ?? (signal.aborted ? 'cancelled' : 'not-judged'));
+      results.showMessage(
+        signal.aborted
+          ? Verdict.box(undefined, 'Cancelled')
+          : Verdict.notJudged(PageError.from(error), results.actions.retry),
+      );
+      this.#announce(signal.aborted ? 'cancelled' : 'not-judged');
     }
   }
 
-  /** Records and displays a result. @param {StepResult} result @param {string} source @param {AbortSignal} signal */
-  async #record(result, source, signal) {
+  /** Adds the scorecard to a result, and shows it. @param {StepResult} result @param {string} source @param {AbortSignal} signal */
+  async #receive(result, source, signal) {
     const { step } = this;
-    const passed = result.state === 'passes';
-    const hasVerdict = passed || result.state === 'fails';
-    const card = hasVerdict && step.scorecard ? await Runner.scorecard(step, result) : null;
-    signal.throwIfAborted();
     // Switching editors aborts the run, so this is still the editor that the source came from.
-    const isScratch = this.#isScratch;
-    const isStarter = Designs.hasStarterCode(step, source);
-    if (!isStarter) Recent.touch(step.id);
-    if (hasVerdict && !isStarter && !isScratch)
-      Records.recordVerdict(step.id, { passed, source, hasClaim: Boolean(step.claim), best: card?.best });
-    const run = { ...result, source, isStarter, isScratch, card };
-    if (!isScratch) this.#gradedRun = run;
-    this.results.show(run);
-    this.followUp.show(run);
-    this.#refresh();
-    if (source === this.draft.text && result.state !== 'not-written') {
-      const fault = result.failure?.fault;
-      // The Result tab gives the reason.
-      const marker = fault && { ...fault, message: 'Your code stopped here.' };
-      this.editor.markProblem(result.rejected ?? marker ?? null);
-    }
+    const run = { ...result, source, isStarter: Designs.hasStarterCode(step, source), isScratch: this.#isScratch };
+    // The scorecard would compete with the later tests for a core, and the verdict doesn't need it.
+    if (result.pending && !this.results.run) this.#show({ ...run, card: null });
+    const card = hasVerdict(result) && step.scorecard ? await Runner.scorecard(step, result) : null;
+    signal.throwIfAborted();
+    this.#show({ ...run, card });
   }
 
-  /** Reads the verdict to screen readers. @param {string} state */
-  #finish(state) {
+  /** Shows a run, or more of the same one. Only the first time records and announces it. @param {StepRun} run */
+  #show(run) {
+    const { results } = this;
+    const isNew = !results.run;
+    if (isNew) this.#record(run);
+    if (!run.isScratch) this.#gradedRun = run;
+    results.show(run);
+    if (isNew) {
+      this.followUp.show(run);
+      this.#announce(run.state);
+      this.#markProblem(run);
+    }
+    this.host.toggleAttribute('data-pending', Boolean(run.pending));
+  }
+
+  /** A failure's record has nothing from its later tests, so it doesn't wait for them. @param {StepRun} run */
+  #record(run) {
+    const { id, claim } = this.step;
+    const { state, source, isStarter, isScratch, card } = run;
+    if (isStarter) return;
+    Recent.touch(id);
+    if (hasVerdict(run) && !isScratch)
+      Records.recordVerdict(id, { passed: state === 'passes', source, hasClaim: Boolean(claim), best: card?.best });
+  }
+
+  /** @param {StepRun} run */
+  #markProblem({ source, state, rejected, failure }) {
+    if (source !== this.draft.text || state === 'not-written') return;
+    // The Result tab gives the reason.
+    const marker = failure?.fault && { ...failure.fault, message: 'Your code stopped here.' };
+    this.editor.markProblem(rejected ?? marker ?? null);
+  }
+
+  /** Sets the state, and reads the verdict to screen readers. @param {string} state */
+  #announce(state) {
     const parts = this.host.querySelectorAll(
       '.workspace-result .workspace-verdict :is(h4, dd, .workspace-problem, .workspace-price)',
     );

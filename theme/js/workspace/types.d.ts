@@ -65,11 +65,13 @@ interface TestOutcome {
 interface StepResult {
   state: 'rejected' | 'not-written' | 'fails' | 'passes';
   rejected?: CodeProblem;
-  /** The number of tests. Some may have no outcome, if the answer exceeded a limit. */
+  /** The number of tests. The last may have no outcome, if they are pending or the answer exceeded a limit. */
   tests: number;
   outcomes: TestOutcome[];
   /** The first, in source order. */
   failure?: TestOutcome;
+  /** What has not finished yet. It can't change which test is the failure. */
+  pending?: 'tests' | 'diagnosis';
 }
 
 interface StepRun extends StepResult {
@@ -85,7 +87,7 @@ interface RunOptions {
   signal?: AbortSignal;
   /** Receives the outcomes so far. */
   onProgress?: (outcomes: TestOutcome[], tests: string[]) => void;
-  /** Receives a failure before its slow diagnosis starts. */
+  /** Receives a failure as soon as it is certain, and again with each later outcome, as long as work is pending. */
   onFailure?: (result: StepResult) => Promise<void>;
 }
 
@@ -192,6 +194,7 @@ interface ResultActions {
   goTo(problem: CodeProblem): void;
   download(): void;
   retry(): void;
+  cancel(): void;
   showHelp(tab: string): void;
 }
 

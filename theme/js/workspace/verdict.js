@@ -22,6 +22,9 @@ export function checkOf({ checks }, test) {
   return { title, about: check && check.about !== words ? check.about : '', limits: check?.limits ?? [] };
 }
 
+/** @param {ExerciseStep} step */
+export const nounForTests = ({ kind }) => (kind === 'calculate' ? 'checks' : 'scenarios');
+
 /** Undefined if the test got no verdict. @param {TestOutcome[] | undefined} outcomes @param {string} test */
 export const passedIn = (outcomes, test) =>
   outcomes?.find(({ verdict }) => verdict.test === test && verdict.kind !== 'todo')?.verdict.passed;
@@ -92,13 +95,13 @@ const warnings = outcomes =>
 
 /**
  * What one test found.
- * @param {TestOutcome} outcome @param {StepRun} run @param {ResultActions} actions
+ * @param {ExerciseStep} step @param {TestOutcome} outcome @param {ResultActions} actions
  */
-export function findings(outcome, { card }, actions) {
+export function findings(step, outcome, actions) {
   const { verdict, lines, objectives, fault } = outcome;
   if (verdict.passed) return [verdict.observed && make('p', {}, ...withCode(verdict.observed)), ...warnings([outcome])];
   const shown = verdict.diagnosis_pending ? lines.slice(0, 1) : [...lines];
-  if (objectives && !card?.rows.length) shown.push({ label: 'objectives', text: objectives });
+  if (objectives && !step.scorecard) shown.push({ label: 'objectives', text: objectives });
   // The verdict usually quotes the fault, so only its place is left to add.
   const quoting = fault && shown.find(({ text }) => text.includes(fault.message));
   const entries = shown.map(line => {
@@ -123,7 +126,11 @@ function price({ seeAlso }, { card }) {
   ];
 }
 
-/** @param {ExerciseStep} step @param {StepRun} run @param {Node | string} changes @param {ResultActions} actions */
+/**
+ * @param {ExerciseStep} step @param {StepRun} run
+ * @param {Node | string} changes Only a pass includes them, because a failure is shown before they are known.
+ * @param {ResultActions} actions
+ */
 export function render(step, run, changes, actions) {
   const { state, tests, outcomes, rejected, failure } = run;
   if (rejected) return rejection(rejected, actions);
@@ -139,15 +146,14 @@ export function render(step, run, changes, actions) {
     const { scenario, test } = failure.verdict;
     const where = scenario?.headline ?? scenario?.description ?? `“${checkOf(step, test).title}”`;
     const fails = run.isScratch ? 'The scratch copy fails' : run.isStarter ? 'The starter fails' : 'Fails';
-    return box(false, `${fails} ${where}`, changes, ...findings(failure, run, actions));
+    return box(false, `${fails} ${where}`, ...findings(step, failure, actions));
   }
   if (step.kind === 'attack')
     return box(true, 'Passes: your attack meets the task’s conditions', ...warnings(outcomes));
-  const noun = step.kind === 'calculate' ? 'checks' : 'scenarios';
   const passes = run.isScratch ? 'The scratch copy passes' : 'Passes';
   return box(
     true,
-    tests === 1 ? passes : `${passes} ${tests === 2 ? 'both' : `all ${tests}`} ${noun}`,
+    tests === 1 ? passes : `${passes} ${tests === 2 ? 'both' : `all ${tests}`} ${nounForTests(step)}`,
     ...price(step, run),
     changes,
     ...warnings(outcomes),
