@@ -1,5 +1,6 @@
 //! Checks that the lab's headline names the minutes that it counts, and that its chart marks them.
 
+use crate::grids::pairs;
 use design_kit::lab::{Lab, SEED, headline, read_knobs};
 use designs::backlogged_pipeline::internal::lab_system;
 use designs::backlogged_pipeline::lab::LAB;
@@ -19,7 +20,9 @@ fn lines(svg: &str, class: &str) -> Vec<f64> {
 #[test]
 fn the_headline_and_chart_show_the_counted_period_for_any_run_length() {
     for (length, last) in [("20", 13), ("60", 26), ("180", 66), ("220", 100), ("480", 360)] {
-        let values = read_knobs(&LAB, [("run_lasts", length)]).unwrap();
+        // Workers that are five times slower, with a fifth of the traffic, have the same utilisation.
+        let settings = format!("rate=1 work=5000 run_lasts={length}");
+        let values = read_knobs(&LAB, pairs(&settings)).unwrap();
         let mut run = LAB.start(&values, SEED);
         while run.advance(100_000) {}
         let picture = run.picture(800.0);
@@ -29,11 +32,7 @@ fn the_headline_and_chart_show_the_counted_period_for_any_run_length() {
             "{summary}"
         );
 
-        let fifo = SystemRun::new(
-            &lab_system(&format!("run_lasts={length}")),
-            Box::new(InOrder::FIFO),
-            SEED,
-        );
+        let fifo = SystemRun::new(&lab_system(&settings), Box::new(InOrder::FIFO), SEED);
         let counted = fifo.finish().totals().span(mins(10), mins(last));
         let shown = picture.facts.iter().find(|fact| fact.key == "in_time_chosen").unwrap();
         assert!((shown.value - 100.0 * ratio(counted.on_time, counted.notifications)).abs() < 1e-9);

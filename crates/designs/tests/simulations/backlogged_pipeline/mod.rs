@@ -6,6 +6,15 @@ mod recording;
 mod sampling;
 mod verdicts;
 
+use designs::backlogged_pipeline::operate::Scenario;
+
+/// A scenario with a third of the traffic and the workers. Utilisation is the same.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    scenario.spec.system.rate /= 3.0;
+    scenario.spec.system.workers /= 3;
+    scenario
+}
+
 mod lab {
     use design_kit::testing;
     use designs::backlogged_pipeline::internal::lab_system;
@@ -29,6 +38,7 @@ mod lab {
 }
 
 mod operate {
+    use super::scaled_down;
     use design_kit::experiment::Experiment;
     use design_kit::testing::{REPLAY_SEED, assert_recording_changes_nothing, assert_scenarios_replay};
     use designs::backlogged_pipeline::internal::Entry;
@@ -52,7 +62,7 @@ mod operate {
             combined_faults(),
         ];
         let answer = || -> Answer { Box::new(InOrder::FIFO) };
-        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
+        for (scenario, replay) in assert_scenarios_replay(scenarios.map(scaled_down), &LAB, &answer) {
             let (from, to) = scenario.system.measured_period;
             let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
             let row = replay.table.rows.iter().find(|row| row[0] == "notifications on time");
@@ -67,6 +77,6 @@ mod operate {
     #[test]
     fn recording_changes_no_measurement() {
         let policy = InOrder { is_lifo: true, safety_margin: Some(secs(2)) };
-        assert_recording_changes_nothing::<Entry, _, _>(combined_faults(), &|| Box::new(policy));
+        assert_recording_changes_nothing::<Entry, _, _>(scaled_down(combined_faults()), &|| Box::new(policy));
     }
 }

@@ -1,6 +1,7 @@
 //! Checks that design 17 behaves as its chapter describes: neither proposal dominates, and one requirement decides
 //! between them.
 
+use super::shortened;
 use designs::capstone::sizing::{World, as_proposed};
 use designs::capstone::system::{BEFORE, DURING, PHASES, PartitionRun, Scenario, Totals};
 use designs::capstone::{Card, Cards, Choice, DESIGN, Dollars, Fault, Plan, Proposal, at_most, ms, percent, secs};
@@ -22,8 +23,9 @@ fn with_two_cache_replicas(proposal: Proposal) -> Choice {
 fn the_same_seed_gives_the_same_run() {
     for choice in as_proposed() {
         let s = scenario(choice, Fault::Zone);
-        assert_eq!(format!("{:?}", run(&s, 3)), format!("{:?}", run(&s, 3)));
-        assert_ne!(format!("{:?}", run(&s, 3)), format!("{:?}", run(&s, 4)));
+        let [first, again, other] = [3, 3, 4].map(|seed| format!("{:?}", run(&s, seed)));
+        assert_eq!(first, again);
+        assert_ne!(first, other);
     }
 }
 
@@ -164,7 +166,7 @@ fn cold_caches_warm_up_and_a_remote_replica_hides_them() {
 #[test]
 fn the_misconception_behind_excess_partitions_depends_on_the_caches() {
     let bill = |choice: fn() -> Plan| {
-        let trial = choose::customs_at_peak().run(choice);
+        let trial = shortened(choose::customs_at_peak()).run(choice);
         trial.bill_relative_to_b(at_most(percent(130))).verdict().misconception
     };
     fn plan(partitions: u32, cache_copies: u32) -> Plan {

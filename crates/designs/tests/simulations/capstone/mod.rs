@@ -5,7 +5,18 @@ mod chapter;
 mod measurements;
 mod sizing;
 
+use designs::capstone::choose::Scenario;
+
+/// A choose scenario whose measured period is a third as long. A region outage still outlasts the 30 s failover.
+fn shortened(mut choice: Scenario) -> Scenario {
+    let system = &mut choice.scenario.spec.system;
+    let skipped = (system.until - system.from) * 2 / 3;
+    (system.until, system.end) = (system.until - skipped, system.end - skipped);
+    choice
+}
+
 mod choose {
+    use super::shortened;
     use design_kit::replay::sentence;
     use design_kit::testing::assert_scenarios_replay;
     use designs::capstone::choose::{
@@ -24,7 +35,9 @@ mod choose {
             customs_zone_outage(),
         ];
         let [_, b] = as_proposed();
-        for (scenario, replay) in assert_scenarios_replay(scenarios.map(|choice| choice.scenario), &LAB, &|| b) {
+        for (scenario, replay) in
+            assert_scenarios_replay(scenarios.map(|choice| shortened(choice).scenario), &LAB, &|| b)
+        {
             let summary = replay.summary;
             assert!(summary.starts_with(&sentence(scenario.description)), "{summary}");
         }
@@ -40,7 +53,7 @@ mod lab {
 
     #[test]
     fn batching_changes_nothing() {
-        testing::assert_batching_changes_nothing(&LAB, &[("load", "30")], 20_000);
+        testing::assert_batching_changes_nothing(&LAB, &[("load", "30"), ("seconds", "60")], 20_000);
     }
 
     #[test]

@@ -93,8 +93,9 @@ fn long_timeouts_strand_nothing_in_a_partition_but_cost_downtime_after_a_loss() 
 fn a_loss_causes_exactly_one_promotion() {
     // With seeds 244 and 425, the West's database sees the new epoch before it learns that it is the primary. With some
     // others, two orchestrators start elections within one round trip.
+    let setup = Setup { end: FAULT_START + secs(40), ..lost() };
     for seed in (1..=60).chain([244, 425]) {
-        let o = run(&lost(), timed(12, 8), seed);
+        let o = run(&setup, timed(12, 8), seed);
         assert_eq!(o.promotions, 1, "seed {seed}");
         assert!(o.downtime() < secs(14), "seed {seed}: {}", o.downtime());
     }

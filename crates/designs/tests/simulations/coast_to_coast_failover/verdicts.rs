@@ -88,7 +88,7 @@ fn a_failed_configuration_is_told_which_setting_is_the_cause() {
 #[test]
 fn events_are_timed_from_the_first_direction_that_fails() {
     let trial = choose::ledger_in_a_very_long_partition().run(|| plan(115, 114, 5));
-    let v = trial.both_coasts(at_most(secs(0))).verdict();
+    let v = without_diagnosis(|| trial.both_coasts(at_most(secs(0))).verdict());
     assert!(v.instead.contains("the West was promoted 115."), "{v}");
 }
 

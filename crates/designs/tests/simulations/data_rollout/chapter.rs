@@ -1,5 +1,6 @@
 //! Checks that design 15 behaves as its chapter says.
 
+use super::scaled_down;
 use designs::data_rollout::rules::{AlwaysAdvance, Staged};
 use designs::data_rollout::system::{Fault, Outcome, System, SystemRun};
 use designs::data_rollout::{
@@ -236,9 +237,8 @@ fn by(next: fn(&Observation, u32) -> Next) -> Answer {
 
 /// The verdict for a good change on a noisy day, in a quarter of the fleet.
 fn noisy_day(answer: fn() -> Answer) -> Verdict {
-    let mut day = operate::good_change_on_a_noisy_day();
-    day.spec.system.machines /= 4;
-    day.run(answer)
+    scaled_down(operate::good_change_on_a_noisy_day())
+        .run(answer)
         .rollout_time(at_most(hours(24)))
         .good_changes_stopped(at_most(percent(10)))
         .verdict()

@@ -1,5 +1,6 @@
 //! The operate step's feedback says only what the runs show.
 
+use super::scaled_down;
 use crate::reports::with_example;
 use designs::data_rollout::{Next, Observation, Policy, at_most, hours, operate};
 
@@ -13,7 +14,7 @@ impl Policy for AlwaysHolds {
 
 #[test]
 fn the_explanation_describes_the_examples_run() {
-    let trial = operate::bad_change_on_a_noisy_day().run(|| Box::new(AlwaysHolds));
+    let trial = scaled_down(operate::bad_change_on_a_noisy_day()).run(|| Box::new(AlwaysHolds));
     let report = with_example(|| trial.harm(at_most(0.01)).assert_passes());
     let example = report.example.as_ref().unwrap();
     let prefix = format!("with seed {}, ", example.seed);
@@ -24,7 +25,7 @@ fn the_explanation_describes_the_examples_run() {
 
 #[test]
 fn rollouts_that_never_complete_are_counted() {
-    let trial = operate::good_change().run(|| Box::new(AlwaysHolds));
+    let trial = scaled_down(operate::good_change()).run(|| Box::new(AlwaysHolds));
     let report = trial.rollout_time(at_most(hours(24))).report();
     let count = format!("all {} runs ended with the rollout incomplete", report.runs);
     assert!(report.observed.contains(&count), "{report}");

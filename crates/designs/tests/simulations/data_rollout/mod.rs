@@ -9,6 +9,14 @@ mod operate;
 mod recording;
 mod sampling;
 
+use designs::data_rollout::operate::Scenario;
+
+/// A scenario with a quarter of the fleet.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    scenario.spec.system.machines /= 4;
+    scenario
+}
+
 mod lab {
     use design_kit::testing;
     use designs::data_rollout::lab::LAB;

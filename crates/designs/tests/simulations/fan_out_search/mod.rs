@@ -7,8 +7,20 @@ mod recording;
 mod sampling;
 mod trial;
 
+use design_kit::lab::SEED;
 use design_kit::trial::Scenario;
+use designs::fan_out_search::rules::NeverHedge;
+use designs::fan_out_search::system::{Cell, CellRun};
 use designs::fan_out_search::trial::Measured;
+use sim::{Time, ms};
+use std::sync::LazyLock;
+
+/// The p90 latency of the lab's default run without hedging, when it isn't recorded.
+static UNRECORDED_P90: LazyLock<Time> = LazyLock::new(|| {
+    let cell = Cell { phases: vec![ms(500), ms(15_500)], ..Cell::default() };
+    let totals = CellRun::new(&cell, Box::new(NeverHedge), SEED).finish().totals();
+    totals[1].latencies.quantile(0.9)
+});
 
 /// A scenario with a quarter of the queries, and of each leaf's workers and queue. Utilisation is the same.
 fn scaled_down<A>(mut scenario: Scenario<A, Measured>) -> Scenario<A, Measured> {
@@ -25,7 +37,7 @@ mod lab {
 
     #[test]
     fn batching_changes_nothing() {
-        testing::assert_batching_changes_nothing(&LAB, &[("storm_factor", "5"), ("leaves", "20")], 10_000);
+        testing::assert_batching_changes_nothing(&LAB, &[("storm_factor", "5"), ("leaves", "10")], 10_000);
     }
 
     #[test]

@@ -1,18 +1,17 @@
 //! Checks that a recording shows the same run as the lab measures, and the story that the essay tells about it.
 
+use super::UNRECORDED_P90;
 use crate::grids::recorded;
 use design_kit::lab::SEED;
 use designs::fan_out_search::internal::record;
 use designs::fan_out_search::lab::LAB;
-use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
+use designs::fan_out_search::rules::HedgeAfter;
 use designs::fan_out_search::system::{Cell, CellRun, Storm};
 use designs::fan_out_search::{ms, percent, secs};
 
 #[test]
 fn the_followed_query_waits_for_one_leaf_until_an_unrecorded_runs_p90() {
-    let cell = Cell { phases: vec![ms(500), ms(15_500)], ..Cell::default() };
-    let totals = CellRun::new(&cell, Box::new(NeverHedge), SEED).finish().totals();
-    let p90 = totals[1].latencies.quantile(0.9).as_ms() as usize;
+    let p90 = UNRECORDED_P90.as_ms() as usize;
     let grid = recorded(&LAB, record, "hedge_budget=0", 1_000.0).unwrap();
     let waiting = [0, 90, 600, p90 - 1, p90 + 1].map(|frame| grid.gauges[0].values[frame]);
     assert_eq!(waiting, [100, 1, 1, 1, 0]);

@@ -1,19 +1,18 @@
 //! Checks that the samples show the same run as the lab measures, and the story that the essay tells about it.
 
+use super::UNRECORDED_P90;
 use crate::grids::recorded;
 use crate::samples::{sampled, story, values_at};
 use design_kit::lab::SEED;
 use designs::fan_out_search::internal::{record, sample};
 use designs::fan_out_search::lab::LAB;
-use designs::fan_out_search::rules::{HedgeAfter, NeverHedge};
+use designs::fan_out_search::rules::HedgeAfter;
 use designs::fan_out_search::system::{Cell, CellRun, Storm};
 use designs::fan_out_search::{ms, percent, secs};
 
 #[test]
 fn without_hedging_the_user_waits_for_an_unrecorded_runs_p90() {
-    let cell = Cell { phases: vec![ms(500), ms(15_500)], ..Cell::default() };
-    let totals = CellRun::new(&cell, Box::new(NeverHedge), SEED).finish().totals();
-    let p90 = totals[1].latencies.quantile(0.9).as_ms();
+    let p90 = UNRECORDED_P90.as_ms();
     let samples = sampled(&LAB, sample, "hedge_budget=0", 700.0).unwrap();
     let [waited, takes] = values_at(&samples, 700.0, ["waited", "original_takes"]);
     assert!((waited - p90).abs() < 1.0, "{waited} and {p90}");
@@ -37,7 +36,7 @@ fn the_hedge_wins_unless_the_replicas_are_slow_together() {
 #[test]
 fn every_shard_that_is_hedged_is_pending_at_that_moment() {
     for delay in [10.0, 18.0] {
-        let samples = sampled(&LAB, sample, &format!("hedge_after={delay}"), 100.0).unwrap();
+        let samples = sampled(&LAB, sample, &format!("leaves=30 hedge_after={delay}"), 100.0).unwrap();
         let [hedges, hedged, waiting] = values_at(&samples, delay, ["hedges", "hedged", "waiting"]);
         assert!(hedges > 0.0, "{delay} ms");
         assert_eq!([hedged, waiting], [hedges; 2], "{delay} ms");

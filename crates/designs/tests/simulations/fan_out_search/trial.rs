@@ -4,6 +4,7 @@ use super::scaled_down;
 use design_kit::experiment::Experiment;
 use design_kit::replay::sentence;
 use design_kit::testing::assert_scenarios_replay;
+use design_kit::trial::Scenario;
 use designs::fan_out_search::choose::{archive, suggestions, web_search, web_search_in_a_storm};
 use designs::fan_out_search::internal::candidate;
 use designs::fan_out_search::policy::{Action, Observation, Policy};
@@ -54,15 +55,21 @@ fn operate_scenarios() -> Vec<operate::Scenario> {
     ]
 }
 
+/// A scaled-down scenario with a quarter of the leaves, each of which has the same load.
+fn with_fewer_leaves<A>(mut scenario: Scenario<A, Measured>) -> Scenario<A, Measured> {
+    scenario.spec.system.cell.leaves = scenario.spec.system.cell.leaves.div_ceil(4);
+    scaled_down(scenario)
+}
+
 #[test]
 fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
-    let scenarios = operate_scenarios().into_iter().map(scaled_down);
+    let scenarios = operate_scenarios().into_iter().map(with_fewer_leaves);
     let operated = assert_scenarios_replay(scenarios, DESIGN.lab, &|| (hedge(), None));
     let hedge = Hedge::After { delay: ms(18), budget: Percent(7.4) };
     let settings = || candidate(Settings { hedge, deadline: ms(555) }, false);
     let choices = [web_search(), web_search_in_a_storm(), suggestions(), archive()];
     let chosen = assert_scenarios_replay(
-        choices.map(|choice| scaled_down(choice.scenario)),
+        choices.map(|choice| with_fewer_leaves(choice.scenario)),
         DESIGN.lab,
         &settings,
     );

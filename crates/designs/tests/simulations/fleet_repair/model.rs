@@ -39,7 +39,7 @@ fn every_fault_that_outlasts_the_grace_period_causes_a_replacement() {
 #[test]
 fn a_fractional_rate_limit_holds_on_average() {
     for rate in [0.2, 1.5] {
-        let settings = format!("fault=false-alarm rate={rate}");
+        let settings = format!("fault=false-alarm rate={rate} shards=0");
         assert_mean_near(&settings, |run| run.latest().replacements, rate * 175.0);
     }
 }

@@ -1,5 +1,6 @@
 //! Checks that design 03 behaves as its chapter says.
 
+use super::scaled_down;
 use designs::front_door::policy::Policy;
 use designs::front_door::rules::{
     AtRandom, EjectFailing, EqualWeights, LeastConnections, PowerOfChoices, RoundRobin, Ties, WeightedRandom,
@@ -139,14 +140,14 @@ impl Weights for By {
 }
 
 fn slow(answer: fn() -> Answer) -> Verdict {
-    operate::eight_are_slow()
+    scaled_down(operate::eight_are_slow())
         .run(answer)
         .error_rate(at_most(percent(3)))
         .verdict()
 }
 
 fn half(answer: fn() -> Answer) -> Verdict {
-    let trial = operate::half_of_them_fail().run(answer);
+    let trial = scaled_down(operate::half_of_them_fail()).run(answer);
     trial
         .success_rate(at_least(percent(39)))
         .latency_p99(at_most(ms(780)))
@@ -176,7 +177,7 @@ fn equal_weights_are_blamed_only_when_a_server_fails() {
     let equal_weights = || -> Answer { Box::new(EqualWeights) };
     // No server returns errors in this scenario.
     assert_eq!(slow(equal_weights).misconception, None);
-    let fast = operate::one_fails_fast()
+    let fast = scaled_down(operate::one_fails_fast())
         .run(equal_weights)
         .error_rate(at_most(percent(1)));
     assert_eq!(fast.verdict().misconception.as_deref(), Some("equal_is_fair"));
@@ -201,7 +202,7 @@ fn starvation_is_not_blamed_when_no_server_was_starved() {
 
 #[test]
 fn weighting_by_in_flight_requests_is_not_diagnosed_as_avoiding_slow_servers() {
-    let v = slow(|| {
+    let trial = operate::eight_are_slow().run(|| {
         Box::new(By(|server, fleet| {
             if server.answers + server.errors == 0.0 && fleet.answers > 0.0 {
                 return 0.0;
@@ -210,5 +211,6 @@ fn weighting_by_in_flight_requests_is_not_diagnosed_as_avoiding_slow_servers() {
             speed * speed / (1.0 + server.open)
         }))
     });
+    let v = trial.error_rate(at_most(percent(3))).verdict();
     assert!(!v.passed && v.misconception.as_deref() != Some("slow_is_sick"), "{v}");
 }

@@ -9,6 +9,14 @@ mod rules;
 mod sampling;
 mod trial;
 
+use designs::front_door::operate::Scenario;
+
+/// A scenario with a quarter of the workers, and so of the traffic.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    scenario.spec.system.workers /= 4;
+    scenario
+}
+
 mod lab {
     use design_kit::testing;
     use designs::front_door::lab::LAB;

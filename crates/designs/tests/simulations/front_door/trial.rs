@@ -1,5 +1,6 @@
 //! How scenarios vary between seeds, and how an answer is run, probed and replayed.
 
+use super::scaled_down;
 use design_kit::experiment::Experiment;
 use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
 use designs::front_door::DESIGN;
@@ -26,12 +27,6 @@ fn all_scenarios() -> Vec<Scenario> {
         operate::all_share_a_fault(),
         operate::rolling_restart(),
     ]
-}
-
-/// A scenario with a quarter of the workers, and so of the traffic.
-fn scaled_down(mut scenario: Scenario) -> Scenario {
-    scenario.spec.system.workers /= 4;
-    scenario
 }
 
 fn equal_weights() -> Answer {

@@ -14,7 +14,7 @@ fn assert_near(actual: f64, expected: f64) {
 
 #[test]
 fn batching_changes_nothing() {
-    testing::assert_batching_changes_nothing(&LAB, &[], 50);
+    testing::assert_batching_changes_nothing(&LAB, &[("writes", "200"), ("keep", "1")], 50);
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! A verdict blames the right cause, and its example shows that beside the effect.
 
+use super::scaled_down;
 use crate::reports::{assert_opens_with, assert_shows, blames_the_fault, failure};
 use designs::look_aside_cache::rules::{Coalescing, NoCoalescing};
 use designs::look_aside_cache::{
@@ -9,12 +10,12 @@ use designs::look_aside_cache::{
 #[test]
 fn an_overloaded_database_is_shown_to_refill_nothing() {
     let (_, example) = failure(|| {
-        operate::four_cold_nodes()
+        scaled_down(operate::four_cold_nodes())
             .run(|| Box::new(Coalescing::LEASE))
             .recovery_time(at_most(secs(20)))
             .assert_passes();
     });
-    let labels = ["results stored", "database capacity 100<", "requests that failed"];
+    let labels = ["results stored", "database capacity 20<", "requests that failed"];
     assert_shows(&example, &labels, "the cache stores 0 results");
 }
 
@@ -32,7 +33,7 @@ impl Policy for Always {
 
 #[test]
 fn a_cache_that_was_never_healthy_does_not_blame_the_restart() {
-    let trial = operate::four_cold_nodes().run(|| Box::new(Always(OnMiss::Reject)));
+    let trial = scaled_down(operate::four_cold_nodes()).run(|| Box::new(Always(OnMiss::Reject)));
     let report = trial.recovery_time(at_most(secs(20))).report();
     assert!(!blames_the_fault(&report));
     assert_opens_with(&report, "sent no queries");
@@ -40,7 +41,7 @@ fn a_cache_that_was_never_healthy_does_not_blame_the_restart() {
 
 #[test]
 fn failures_that_need_the_outage_are_blamed_on_it() {
-    let trial = operate::database_outage().run(|| Box::new(Always(OnMiss::Fetch)));
+    let trial = scaled_down(operate::database_outage()).run(|| Box::new(Always(OnMiss::Fetch)));
     assert!(blames_the_fault(&trial.success_rate(at_least(percent(99.5))).report()));
 }
 
@@ -87,7 +88,7 @@ fn a_made_up_outage_stops_once_retries_flood_the_database() {
 fn a_failed_request_is_either_rejected_or_kept_waiting() {
     // Entries expire on the warm nodes, so some misses have a stale entry and some don't.
     let shares = |answer: fn() -> Answer| {
-        let trial = operate::four_cold_nodes()
+        let trial = scaled_down(operate::four_cold_nodes())
             .run(answer)
             .success_rate(at_least(percent(0)));
         let objectives = trial.measure_failed_requests().report().objectives;

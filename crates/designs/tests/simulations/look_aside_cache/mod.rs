@@ -6,6 +6,17 @@ mod examples;
 mod feedback;
 mod sampling;
 
+use designs::look_aside_cache::operate::Scenario;
+
+/// A scenario with a fifth of the traffic, the keys and the database's capacity.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    let system = &mut scenario.spec.system;
+    system.rate /= 5.0;
+    system.keys /= 5;
+    system.concurrency /= 5;
+    scenario
+}
+
 mod lab {
     use design_kit::testing;
     use designs::look_aside_cache::internal::lab_system;
@@ -29,6 +40,7 @@ mod lab {
 }
 
 mod operate {
+    use super::scaled_down;
     use design_kit::experiment::Experiment;
     use design_kit::testing::{REPLAY_SEED, assert_scenarios_replay};
     use designs::look_aside_cache::lab::LAB;
@@ -48,7 +60,7 @@ mod operate {
             combined_faults(),
         ];
         let answer = || -> Answer { Box::new(Coalescing::LEASE) };
-        for (scenario, replay) in assert_scenarios_replay(scenarios, &LAB, &answer) {
+        for (scenario, replay) in assert_scenarios_replay(scenarios.map(scaled_down), &LAB, &answer) {
             let (from, to) = scenario.system.measured_period;
             let totals = Measured::run(&scenario.system, &answer, REPLAY_SEED).totals;
             let row = replay.table.rows.iter().find(|row| row[0] == "success rate");

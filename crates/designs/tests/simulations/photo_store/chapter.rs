@@ -63,6 +63,13 @@ fn only_relaxing_the_bottleneck_helps() {
     assert_eq!(p99(world, Choice { memory: choice.memory * 1.1, ..choice }), baseline);
 }
 
+/// A scenario that measures a quarter of the reads, for a verdict that space or price decides.
+fn shortened(mut choice: choose::Scenario) -> choose::Scenario {
+    let phases = &mut choice.scenario.spec.system.phases;
+    phases[1].until = phases[0].until + (phases[1].until - phases[0].until) / 4;
+    choice
+}
+
 /// A plan with needles and three replicas for the photo site. The other services are filler.
 fn plan(machines: u32, memory: u32) -> Configuration {
     let photos = Choice { memory: gb(memory), ..needles(machines) };
@@ -113,7 +120,7 @@ fn too_little_memory_is_told_apart_from_too_few_machines() {
 #[test]
 fn an_expensive_layout_prompts_a_question_about_layouts() {
     let question = |plan: fn() -> Configuration| {
-        let trial = choose::photos_in_the_bad_hour().run(plan);
+        let trial = shortened(choose::photos_in_the_bad_hour()).run(plan);
         trial.price(at_most(dollars(65_000))).verdict().ask
     };
     let files = question(|| {
@@ -189,7 +196,7 @@ fn a_hit_rate_drop_leaves_a_backlog_if_there_are_too_few_disks() {
 }
 
 fn archive(choice: fn() -> Configuration) -> judge::Verdict {
-    choose::archive_in_the_bad_hour()
+    shortened(choose::archive_in_the_bad_hour())
         .run(choice)
         .photos_left(at_least(percent(99.9)))
         .price(at_most(dollars(155_000)))

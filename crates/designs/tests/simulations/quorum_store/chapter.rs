@@ -1,5 +1,6 @@
 //! Checks that design 07 behaves as its chapter describes.
 
+use super::scaled_down;
 use designs::quorum_store::policy::Policy;
 use designs::quorum_store::rules::{Merge, Rule};
 use designs::quorum_store::system::{
@@ -262,12 +263,12 @@ fn plan_with(settings: Settings) -> Configuration {
 fn the_one_zone_misconception_needs_exactly_one_zone_down() {
     let plan = || plan_with(settings(3, 3, 1));
     let answered = at_least(percent(99));
-    let two = choose::prices_without_two_zones()
+    let two = scaled_down(choose::prices_without_two_zones())
         .run(plan)
         .read_success_rate(answered)
         .verdict();
     assert!(!two.passed && two.misconception.is_none(), "{two}");
-    let one = choose::basket_without_a_zone()
+    let one = scaled_down(choose::basket_without_a_zone())
         .run(plan)
         .read_success_rate(answered)
         .verdict();

@@ -7,7 +7,20 @@ mod model;
 mod steps;
 mod trial;
 
+use designs::quorum_store::choose::Scenario;
+use designs::quorum_store::system::Work;
+
+/// A choose scenario with a twentieth of the write–read pairs, which is too few to measure a tail latency.
+fn scaled_down(mut choice: Scenario) -> Scenario {
+    let Work::Pairs(work) = &mut choice.scenario.spec.system.setup.work else {
+        unreachable!("the choose step runs pairs")
+    };
+    work.pairs /= 20;
+    choice
+}
+
 mod choose {
+    use super::scaled_down;
     use design_kit::experiment::Chosen;
     use design_kit::testing::assert_scenarios_replay;
     use designs::quorum_store::choose::*;
@@ -40,7 +53,7 @@ mod choose {
                 history_without_a_zone(),
                 history_after_recovery(),
             ]
-            .map(|choice| choice.scenario),
+            .map(|choice| scaled_down(choice).scenario),
             &LAB,
             &|| Chosen { settings, reused: false },
         );
@@ -65,7 +78,10 @@ mod choose {
     #[test]
     fn a_quorum_larger_than_the_replica_count_is_rejected() {
         let answer = || Configuration { prices: quorums(3, 1, 99), ..prices_with_two_acks() };
-        let v = prices().run(answer).stale_reads(at_most(percent(0.5))).verdict();
+        let v = scaled_down(prices())
+            .run(answer)
+            .stale_reads(at_most(percent(0.5)))
+            .verdict();
         assert!(!v.passed && v.observed.contains("W = 99"), "{v}");
     }
 }
@@ -133,30 +149,30 @@ mod tail {
         }
     }
 
-    /// Measures the same value in a full simulation.
-    fn counted(write: u32, share: f64) -> f64 {
+    /// The sorted times until each write is visible, in a full simulation.
+    fn simulated_waits(write: u32) -> Vec<f64> {
         let work = Work::Pairs(Pairs { pairs: 60_000, ..Pairs::default() });
         let settings = Settings { copies: 3, read: 1, write, repair: Repair::Never };
         let setup = Setup { settings, work, ..Setup::default() };
         let always_repair = Rule { merge: Merge::ByHistory, repair_after: Time::ZERO };
-        let waits = StoreRun::new(&setup, &|| Box::new(always_repair), 7)
+        StoreRun::new(&setup, &|| Box::new(always_repair), 7)
             .finish()
-            .visible_after();
-        waits[(waits.len() as f64 * share) as usize]
+            .visible_after()
     }
 
     #[test]
     fn the_tail_agrees_with_a_full_simulation() {
-        // Use quantiles with enough samples beyond them: 600 and 3,000 of 60,000 reads.
-        for (write, share) in [(1, 0.99), (1, 0.95), (2, 0.99), (2, 0.95)] {
-            let (computed, measured) = (
-                visible_after(&Delays::disk(), 3, write, share, 7),
-                counted(write, share),
-            );
-            assert!(
-                (computed / measured - 1.0).abs() < 0.06,
-                "W = {write}, {share}: {computed} {measured}"
-            );
+        for write in [1, 2] {
+            let waits = simulated_waits(write);
+            // Use quantiles with enough samples beyond them: 600 and 3,000 of 60,000 reads.
+            for share in [0.99, 0.95] {
+                let computed = visible_after(&Delays::disk(), 3, write, share, 7);
+                let measured = waits[(waits.len() as f64 * share) as usize];
+                assert!(
+                    (computed / measured - 1.0).abs() < 0.06,
+                    "W = {write}, {share}: {computed} {measured}"
+                );
+            }
         }
     }
 

@@ -436,7 +436,7 @@ fn never_retrying_errors_is_reported() {
         };
         Box::new(Stateless(|_| Gate::Send, next))
     };
-    let trial = operate::errors_persist().run(answer);
+    let trial = scaled_down(operate::errors_persist()).run(answer);
     let v = trial.success_rate(at_least(percent(83.5))).verdict();
     assert!(
         v.instead.contains("would retry a timeout but give up after an error"),

@@ -107,7 +107,8 @@ fn a_made_up_recovery_quotes_a_request_that_was_given_up() {
 
 /// The warnings for a batch job with these attempts, retry budget and calls.
 fn batch_warnings<const TRIES: u32, const BUDGET: u32, const CALLS: u32>() -> String {
-    let trial = choose::batch().run(|| {
+    let batch = choose::batch();
+    let trial = choose::Scenario { scenario: scaled_down(batch.scenario), ..batch }.run(|| {
         let (time_out, retry_limit) = (secs(30), percent(BUDGET));
         let batch = Settings { queue: UNBOUNDED, time_out, tries: TRIES, retry_limit, calls: CALLS };
         Configuration { checkout: batch, feed: batch, batch }

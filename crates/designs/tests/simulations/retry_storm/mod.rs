@@ -8,10 +8,11 @@ mod recording;
 mod sampling;
 mod verdicts;
 
-use designs::retry_storm::operate::Scenario;
+use design_kit::trial::Scenario;
+use designs::retry_storm::trial::Measured;
 
 /// A scenario with a fifth of the processes, traffic and workers. Utilisation and per-process load are the same.
-fn scaled_down(mut scenario: Scenario) -> Scenario {
+fn scaled_down<A>(mut scenario: Scenario<A, Measured>) -> Scenario<A, Measured> {
     let system = &mut scenario.spec.system.system;
     system.processes /= 5;
     system.rate /= 5.0;
@@ -20,6 +21,7 @@ fn scaled_down(mut scenario: Scenario) -> Scenario {
 }
 
 mod choose {
+    use super::scaled_down;
     use design_kit::testing::assert_scenarios_replay;
     use designs::retry_storm::Settings;
     use designs::retry_storm::choose::*;
@@ -36,8 +38,8 @@ mod choose {
             feed_in_a_slow_down(),
             batch(),
         ];
-        let settings = Settings { queue: 500, time_out: secs(1), tries: 2, retry_limit: Percent(10.0), calls: 1 };
-        assert_scenarios_replay(scenarios.map(|choice| choice.scenario), &LAB, &|| {
+        let settings = Settings { queue: 100, time_out: secs(1), tries: 2, retry_limit: Percent(10.0), calls: 1 };
+        assert_scenarios_replay(scenarios.map(|choice| scaled_down(choice.scenario)), &LAB, &|| {
             (checkout().scenario.select)(Configuration { checkout: settings, feed: settings, batch: settings })
         });
     }
@@ -65,7 +67,7 @@ mod lab {
 
     #[test]
     fn batching_changes_nothing() {
-        testing::assert_batching_changes_nothing(&LAB, &[("run_lasts", "40"), ("stall_lasts", "2.5")], 20_000);
+        testing::assert_batching_changes_nothing(&LAB, &[("run_lasts", "30"), ("stall_lasts", "2.5")], 20_000);
     }
 
     #[test]
@@ -116,7 +118,7 @@ mod operate {
     #[test]
     fn recording_changes_no_measurement() {
         let answer = || Candidate { policy: Box::new(RetryUpTo::without_backoff(4)), chosen: None };
-        for scenario in [some_attempts_lost(), stall_off_peak()] {
+        for scenario in [some_attempts_lost(), stall_off_peak()].map(scaled_down) {
             assert_recording_changes_nothing::<Entry, _, _>(scenario, &answer);
         }
     }

@@ -5,6 +5,7 @@ use crate::reports::{failure, quoted_call};
 use designs::tenant_isolation::{Answer, Policy, Request, Route, Worker, at_least, at_most, ms, operate, percent};
 use judge::Report;
 use judge::example::Example;
+use sim::secs;
 
 /// Picks the healthy worker with the shorter queue, and rejects if a condition on it and the other worker holds.
 struct RejectIf(fn(Worker, Worker) -> bool);
@@ -30,9 +31,9 @@ fn queue_cap() -> Answer {
     Box::new(RejectIf(|best, _| best.in_flight >= 50))
 }
 
-fn floods(answer: fn() -> Answer) -> (Report, Example) {
+fn any_failure(scenario: operate::Scenario, answer: fn() -> Answer) -> (Report, Example) {
     failure(|| {
-        operate::three_floods()
+        scenario
             .run(answer)
             .success_rate(at_least(percent(100)))
             .assert_passes()
@@ -43,7 +44,10 @@ fn floods(answer: fn() -> Answer) -> (Report, Example) {
 fn a_tight_cap_is_quoted_as_written_and_shown_by_its_rejection() {
     let worker_cap: fn() -> Answer = || Box::new(RejectIf(|best, _| best.tenant_in_flight >= 2));
     for (answer, cap) in [(worker_cap, 2), (shard_cap::<2>, 2), (shard_cap::<3>, 3)] {
-        let (report, example) = floods(answer);
+        // The cap rejects requests as soon as the floods begin.
+        let mut floods = operate::three_floods();
+        floods.spec.system.duration = secs(10);
+        let (report, example) = any_failure(floods, answer);
         assert!(report.instead.contains(&format!("only {cap} in flight")), "{report}");
         assert!(quoted_call(&example).text.contains("→ Reject"), "{report}");
     }
@@ -51,7 +55,7 @@ fn a_tight_cap_is_quoted_as_written_and_shown_by_its_rejection() {
 
 #[test]
 fn a_full_queue_is_shown_by_admitting_the_flood_and_not_by_rejecting_its_victim() {
-    let (report, example) = floods(queue_cap);
+    let (report, example) = any_failure(operate::three_floods(), queue_cap);
     let call = &quoted_call(&example).text;
     assert!(
         call.contains("new tenant") && call.contains("behind 49 others"),
@@ -62,7 +66,7 @@ fn a_full_queue_is_shown_by_admitting_the_flood_and_not_by_rejecting_its_victim(
 
 #[test]
 fn an_example_has_one_clock_and_counts_what_its_verdict_counts() {
-    let (report, example) = floods(queue_cap);
+    let (report, example) = any_failure(operate::three_floods(), queue_cap);
     assert_eq!(seconds_behind_rows(&report, "now"), [0.0], "{report}");
     assert!(
         report.observed.contains("succeeded") && example.title.contains("succeeded"),
