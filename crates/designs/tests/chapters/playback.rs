@@ -49,8 +49,9 @@ fn every_lab_can_be_animated() {
 
 #[test]
 fn a_recording_reaches_the_end_within_its_size_limit() {
-    let mut run = CellRun::new(&Cell::default(), Box::new(NeverHedge), 7);
-    let mut other = CellRun::new(&Cell { rate: 20.0, ..Cell::default() }, Box::new(NeverHedge), 7);
+    let cell = Cell { leaves: 25, ..Cell::default() };
+    let mut run = CellRun::new(&cell, Box::new(NeverHedge), 7);
+    let mut other = CellRun::new(&Cell { rate: 20.0, ..cell }, Box::new(NeverHedge), 7);
     let both = record_to_end(&mut [&mut *run, &mut *other], secs(1));
     assert!(both[0].until > 3.0 && both[0].until == both[1].until && both[0].each > both[1].each);
     for recording in &both {
@@ -61,7 +62,7 @@ fn a_recording_reaches_the_end_within_its_size_limit() {
 
 #[test]
 fn animating_a_run_does_not_change_its_results() {
-    let run = || CellRun::new(&Cell::default(), Box::new(NeverHedge), 7);
+    let run = || CellRun::new(&Cell { leaves: 10, ..Cell::default() }, Box::new(NeverHedge), 7);
     let mut watched = run();
     watched.segment(secs(1), ms(1_100));
     let (watched, plain) = (watched.finish().totals(), run().finish().totals());

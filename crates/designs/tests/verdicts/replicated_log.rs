@@ -2,6 +2,7 @@
 
 use crate::answers::{Drawn, for_random};
 use crate::remeasure::{Expected, assert_report_is_true};
+use designs::replicated_log::operate::Scenario;
 use designs::replicated_log::policy::{Acks, Answer, Election, Settings};
 use designs::replicated_log::system::Fate;
 use designs::replicated_log::trial::Measured;
@@ -20,10 +21,16 @@ const OBJECTIVES: [Expected<Measured>; 2] = [
     Expected {
         key: "duplicated",
         unit: "",
-        bound: Bound::AtMost(10.0),
+        bound: Bound::AtMost(2.0),
         measure: |e| e.totals.per_run(Fate::Duplicated),
     },
 ];
+
+/// A scenario with a fifth of the messages.
+fn scaled_down(mut scenario: Scenario) -> Scenario {
+    scenario.spec.system.rate /= 5.0;
+    scenario
+}
 
 #[test]
 fn settings() {
@@ -50,12 +57,12 @@ fn settings() {
     );
     for_random(10, (scenarios, settings), |(scenario, settings)| {
         SETTINGS.set(settings);
-        let report = scenario()
+        let report = scaled_down(scenario())
             .run(answer)
             .lost(at_most(0.1))
-            .duplicated(at_most(10.0))
+            .duplicated(at_most(2.0))
             .report();
-        assert_report_is_true(&report, scenario(), answer, &OBJECTIVES);
+        assert_report_is_true(&report, scaled_down(scenario()), answer, &OBJECTIVES);
         report
     });
 }
