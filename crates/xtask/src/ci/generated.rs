@@ -3,10 +3,11 @@
 use super::coverage::Coverage;
 use super::output_dir;
 use super::sandbox::Sandbox;
-use crate::{labs, repo};
+use crate::labs;
 use anyhow::{Result, ensure};
 use xshell::{Shell, cmd};
 
+const RESULTS: &str = "crates/site/book/cache";
 const ADVICE: &str = "run `cargo xtask regenerate --all`";
 
 /// Compiles every module, and compares the committed ones with them.
@@ -41,13 +42,14 @@ pub(super) fn modules(sh: &Shell) -> Result<()> {
 pub(super) fn results(sh: &Shell) -> Result<()> {
     let sandbox = Sandbox::with_working_tree(sh)?;
     cmd!(sandbox.sh, "cargo book compute").run()?;
-    for file in repo::tracked_files(sh, &["crates/site/book/cache/*.tsv"])? {
-        let (old, new) = (sh.read_file(&file)?, sandbox.sh.read_file(&file)?);
-        // The first line is the fingerprint.
-        if old.lines().next() != new.lines().next() {
+    let [recorded, current] = [sh, &sandbox.sh].map(|sh| labs::recorded_fingerprints(&sh.current_dir().join(RESULTS)));
+    for (name, fingerprint) in current {
+        let file = format!("{RESULTS}/{name}.tsv");
+        if recorded.get(&name) != Some(&fingerprint) {
             println!("SKIPPED {file}: it is stale");
             continue;
         }
+        let (old, new) = (sh.read_file(&file)?, sandbox.sh.read_file(&file)?);
         // A removed line is only a result that no page uses any more.
         let added = added_lines(&old, &new);
         ensure!(

@@ -218,7 +218,7 @@ pub fn run(cli: Cli) -> Result<ExitCode> {
             }
         }
         Command::LabsSize => {
-            let scripts = labs::Scripts::load(&root()?)?;
+            let scripts = labs::Scripts::load(&root()?, labs::Effort::Thorough)?;
             for (module, kib) in scripts.iter().flat_map(labs::Scripts::download_kib) {
                 println!("{module} {kib}");
             }
@@ -237,7 +237,7 @@ pub fn report(e: &anyhow::Error) {
 fn build_if_changed(root: &Path, dest: Option<PathBuf>) -> Result<PathBuf> {
     let dest = build::absolute(&dest.map_or_else(|| build::default_folder(root), Ok)?)?;
     let cache = CacheMode::from_env();
-    let Some(notices) = build::notices_if_current(root, &dest, &cache) else {
+    let Some(notices) = build::reuse(root, &dest, &cache, labs::Effort::Thorough) else {
         return Ok(build_to(root, Some(dest), cache)?.folder);
     };
     for notice in notices {
@@ -250,8 +250,8 @@ fn build_if_changed(root: &Path, dest: Option<PathBuf>) -> Result<PathBuf> {
 fn build_to(root: &Path, dest: Option<PathBuf>, cache: CacheMode) -> Result<build::BuildOutput> {
     let dest = dest.map_or_else(|| build::default_folder(root), Ok)?;
     println!("Building the book …");
-    let built =
-        build::build_with(root, &dest, cache, |swap| swap()).inspect_err(|_| eprintln!("The book was not built:"))?;
+    let built = build::build_with(root, &dest, cache, labs::Effort::Thorough, |swap| swap())
+        .inspect_err(|_| eprintln!("The book was not built:"))?;
     println!("{} Output: {}", serve::summary(&built), built.folder.display());
     Ok(built)
 }
@@ -368,7 +368,7 @@ fn preprocess(name: &str, question: Option<Question>) -> Result<ExitCode> {
     }
     // mdBook clears its output folder after preprocessing, so the scripts go into a git-ignored folder that it copies.
     if name == "workbook"
-        && let Some(scripts) = labs::Scripts::load(&ctx.root)?
+        && let Some(scripts) = labs::Scripts::load(&ctx.root, labs::Effort::Thorough)?
     {
         scripts.write(&ctx.root.join(&ctx.config.book.src))?;
     }

@@ -1,6 +1,7 @@
 //! The development server: serves the book on loopback, rebuilds on changes and live-reloads pages by long polling.
 
 use crate::commands::watch;
+use crate::simulation::labs::Effort;
 use crate::simulation::simulator::{self, CacheMode};
 use crate::site::build::{self, BuildOutput};
 use crate::support::config;
@@ -101,12 +102,12 @@ pub(crate) fn serve(root: &Path, options: &server::Options, open: bool, cache: &
     };
     let (tx, rx) = mpsc::channel();
     let mut _watcher;
-    if build::notices_if_current(root, &folder, cache).is_some() {
+    if build::reuse(root, &folder, cache, Effort::Quick).is_some() {
         println!("The book is up to date.");
         start_serving()?;
         // The watcher takes seconds to start, so serve first, and then look for a change that it missed.
         _watcher = watch::start(root, &src, tx.clone())?;
-        if let Some(notices) = build::notices_if_current(root, &folder, cache) {
+        if let Some(notices) = build::reuse(root, &folder, cache, Effort::Quick) {
             for notice in notices {
                 eprintln!("{notice}");
             }
@@ -148,7 +149,7 @@ pub(crate) fn accept(listener: TcpListener, allowed_hosts: Vec<String>, shared: 
 
 /// Rebuilds, and reports the outcome to the terminal and to open pages.
 fn rebuild(root: &Path, shared: &ServerState, cache: &CacheMode) {
-    let result = build::build_with(root, &shared.folder, cache.clone(), |swap| {
+    let result = build::build_with(root, &shared.folder, cache.clone(), Effort::Quick, |swap| {
         let _no_reader = shared.swap.write();
         swap()
     });

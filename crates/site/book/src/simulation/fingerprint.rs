@@ -10,6 +10,7 @@
 mod crates;
 mod lock_file;
 mod normalise;
+pub(crate) mod recorded;
 #[cfg(test)]
 mod tests;
 

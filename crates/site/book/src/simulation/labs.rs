@@ -5,7 +5,9 @@
 
 mod compression;
 
-use crate::simulation::fingerprint;
+pub(crate) use compression::Effort;
+
+use crate::simulation::fingerprint::{self, recorded};
 use crate::support::files::write_if_changed;
 use crate::support::memo::Memo;
 use anyhow::{Context, Result, ensure};
@@ -22,11 +24,9 @@ pub(crate) const SCRIPTS: &str = "assets/labs";
 
 /// The exercise runner's module, which has its own worker. It is large enough for xz to pay for a decoder.
 const STEPS: &str = "steps";
-/// Holds the latest compressed copy of each module.
+/// Holds the latest compressed copy of each module, at each effort.
 const CACHE: &str = "target/compressed-labs";
 const WORKER: &str = "crates/browser/labs/src/worker.js";
-/// Written next to the modules by `cargo xtask labs`. Each line holds a name, a space and a fingerprint.
-const FINGERPRINT: &str = "fingerprint.txt";
 
 /// The folder of modules to use: `DSR_LABS_DIR` or the committed ones. `None` for a book without the `labs` crate.
 pub(crate) fn modules_folder(root: &Path) -> Option<PathBuf> {
@@ -41,13 +41,9 @@ pub(crate) fn modules_folder(root: &Path) -> Option<PathBuf> {
 /// # Errors
 /// Fails if the sources cannot be read.
 pub(crate) fn stale_modules(root: &Path, folder: &Path) -> Result<Vec<String>> {
-    let recorded = fs::read_to_string(folder.join(FINGERPRINT)).unwrap_or_default();
+    let recorded = recorded::read(folder);
     let mut modules = fingerprint::labs(root)?;
-    modules.retain(|name, current| {
-        !recorded
-            .lines()
-            .any(|line| line.split_once(' ') == Some((name, current)))
-    });
+    modules.retain(|name, current| recorded.get(name) != Some(current));
     Ok(modules.into_keys().collect())
 }
 
@@ -72,7 +68,7 @@ pub(crate) struct Scripts {
     worker: String,
     /// Compressed, base64-encoded modules by name.
     modules: BTreeMap<String, String>,
-    /// A hash of the worker and the modules, used for cache busting.
+    /// A hash of the worker and the modules, used for cache busting. It doesn't depend on the compression.
     version: String,
 }
 
@@ -81,19 +77,19 @@ impl Scripts {
     ///
     /// # Errors
     /// Fails if the folder has no modules, or one is unreadable or is not WebAssembly.
-    pub(crate) fn load(root: &Path) -> Result<Option<Self>> {
+    pub(crate) fn load(root: &Path, effort: Effort) -> Result<Option<Self>> {
         modules_folder(root)
-            .map(|folder| Self::from_folder(root, &folder))
+            .map(|folder| Self::from_folder(root, &folder, effort))
             .transpose()
     }
 
-    fn from_folder(root: &Path, folder: &Path) -> Result<Self> {
+    fn from_folder(root: &Path, folder: &Path, effort: Effort) -> Result<Self> {
         static ENCODED: Memo = Memo::new();
         let advice = format!("run `cargo xtask labs --out {}`", folder.display());
         let missing = format!("found no lab modules in {}; {advice}", folder.display());
         let cache = root.join(CACHE);
         let _ = fs::create_dir_all(&cache);
-        let mut modules = BTreeMap::new();
+        let (mut modules, mut hashes) = (BTreeMap::new(), BTreeMap::new());
         for entry in fs::read_dir(folder).context(missing.clone())? {
             let path = entry?.path();
             let file_name = path.file_name().unwrap_or_default().to_string_lossy();
@@ -105,17 +101,15 @@ impl Scripts {
                     path.display()
                 );
                 let format = if name == STEPS { Format::Xz } else { Format::Gzip };
-                let encode = |wasm: &[u8]| format.encode(wasm, &cache.join(name));
-                modules.insert(name.to_owned(), ENCODED.get(name, wasm, encode));
+                let key = format!("{name}-{effort:?}");
+                let encode = |wasm: &[u8]| format.encode(wasm, effort, &cache.join(&key));
+                hashes.insert(name.to_owned(), fnv64(&wasm));
+                modules.insert(name.to_owned(), ENCODED.get(&key, wasm, encode));
             }
         }
         ensure!(!modules.is_empty(), missing);
         let worker = fs::read_to_string(root.join(WORKER)).with_context(|| format!("cannot read {WORKER}"))?;
-        let hashes: String = modules
-            .values()
-            .chain([&worker])
-            .map(|text| fnv64(text.as_bytes()))
-            .collect();
+        let hashes: String = hashes.into_values().chain([fnv64(worker.as_bytes())]).collect();
         Ok(Self { worker, modules, version: fnv64(hashes.as_bytes()) })
     }
 
@@ -165,7 +159,7 @@ mod tests {
     use base64::prelude::{BASE64_STANDARD, Engine};
 
     fn load(workspace: &Workspace) -> Result<Scripts> {
-        Scripts::from_folder(workspace.root(), &workspace.root().join("modules"))
+        Scripts::from_folder(workspace.root(), &workspace.root().join("modules"), Effort::Thorough)
     }
 
     #[test]
@@ -207,9 +201,7 @@ mod tests {
         let root = workspace.root();
         let stale = || stale_modules(root, &root.join(PREBUILT)).unwrap();
         assert_eq!(stale(), ["02", "09", "calculators", "steps", "system"]);
-        let current = fingerprint::labs(root).unwrap();
-        let lines: String = current.iter().map(|(name, hash)| format!("{name} {hash}\n")).collect();
-        workspace.write(&format!("{PREBUILT}/{FINGERPRINT}"), &lines);
+        recorded::write(&root.join(PREBUILT), &fingerprint::labs(root).unwrap()).unwrap();
         assert_eq!(stale(), [""; 0]);
         workspace.write("crates/designs/09-lease/src/lib.rs", "pub static DESIGN: u8 = 2;");
         assert_eq!(stale(), ["09", "steps"]);

@@ -15,7 +15,7 @@ pub(crate) use programs::Program;
 
 use crate::content::catalogue::{Catalogue, Entry, workspace};
 use crate::content::pictures;
-use crate::simulation::fingerprint::Snapshot;
+use crate::simulation::fingerprint::{Snapshot, recorded};
 use anyhow::{Result, ensure};
 use cache::{COMMITTED, CacheFile, LOCAL};
 use design_schema::page::{Compared, Fact, Figure, Form};
@@ -333,9 +333,13 @@ pub(crate) fn stale_notice(root: &Path) -> Option<String> {
 /// Fails if the sources cannot be read.
 pub(crate) fn stale_files(root: &Path, designs: &[Entry]) -> Result<Vec<PathBuf>> {
     let snapshot = Snapshot::read(root)?;
+    let folder = root.join(COMMITTED);
+    let recorded = recorded::read(&folder);
     let is_stale = |name: &String| {
-        let recorded = CacheFile::read(&root.join(COMMITTED), name).fingerprint;
-        fingerprint(&snapshot, name) != Some(&recorded)
+        let is_fresh = recorded
+            .get(name)
+            .is_some_and(|hash| fingerprint(&snapshot, name) == Some(hash));
+        !(is_fresh && cache::path(&folder, name).is_file())
     };
     Ok(file_names(designs)
         .filter(is_stale)

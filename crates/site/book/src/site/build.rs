@@ -5,6 +5,7 @@ mod render;
 
 pub(crate) use destination::{MARKER_FILE, absolute, clean_up};
 
+use crate::simulation::labs::{self, Effort};
 use crate::simulation::simulator::CacheMode;
 use crate::site::stamp::Stamp;
 use crate::support::config;
@@ -33,10 +34,21 @@ pub(crate) fn default_folder(root: &Path) -> Result<PathBuf> {
     Ok(root.join(config::read(root)?.build.build_dir))
 }
 
-/// The notices from the last build into `dest`, if building again would produce the book that is there.
-pub(crate) fn notices_if_current(root: &Path, dest: &Path, cache: &CacheMode) -> Option<Vec<String>> {
+/// The notices from the last build into `dest`, if building again would produce the pages that are there.
+///
+/// If that build compressed the modules less than `compression` asks, they are compressed again.
+pub(crate) fn reuse(root: &Path, dest: &Path, cache: &CacheMode, compression: Effort) -> Option<Vec<String>> {
     let dest = &absolute(dest).ok()?;
-    Stamp::take(root, dest, cache)?.recorded_notices(root, dest)
+    let stamp = Stamp::take(root, dest, cache)?;
+    let record = stamp.current_record(root, dest)?;
+    if record.compression < compression {
+        // After an error, the caller builds the book, which reports it.
+        if let Some(scripts) = labs::Scripts::load(root, compression).ok()? {
+            scripts.write(dest).ok()?;
+        }
+        stamp.record(dest, compression, record.notices.clone());
+    }
+    Some(record.notices)
 }
 
 /// Builds the book at `root` into `dest`, even if nothing has changed.
@@ -44,7 +56,7 @@ pub(crate) fn notices_if_current(root: &Path, dest: &Path, cache: &CacheMode) ->
 /// # Errors
 /// Returns every error with its file and line, leaving the old book intact.
 pub fn build(root: &Path, dest: &Path) -> Result<BuildOutput> {
-    build_with(root, dest, CacheMode::from_env(), |swap| swap())
+    build_with(root, dest, CacheMode::from_env(), Effort::Thorough, |swap| swap())
 }
 
 /// Like [`build`], but `around` wraps the final swap so that a server can block requests during it.
@@ -55,6 +67,7 @@ pub(crate) fn build_with(
     root: &Path,
     dest: &Path,
     cache: CacheMode,
+    compression: Effort,
     around: impl FnOnce(&dyn Fn() -> Result<()>) -> Result<()>,
 ) -> Result<BuildOutput> {
     let start = Instant::now();
@@ -67,7 +80,7 @@ pub(crate) fn build_with(
     let staging = StagingDir::sibling(dest)?;
     // A panic must fail the build without taking down the server.
     let built = std::panic::catch_unwind(std::panic::AssertUnwindSafe(|| {
-        render::into_folder(root, &staging.folder, cache)
+        render::into_folder(root, &staging.folder, cache, compression)
     }));
     let render::Rendered { pages, notices } = built.unwrap_or_else(|_| {
         Err(anyhow::anyhow!(
@@ -75,7 +88,7 @@ pub(crate) fn build_with(
         ))
     })?;
     if let Some(stamp) = stamp {
-        stamp.record(&staging.folder, notices);
+        stamp.record(&staging.folder, compression, notices);
     }
     around(&|| {
         check_destination(root, dest)?;

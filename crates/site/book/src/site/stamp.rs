@@ -3,6 +3,7 @@
 mod files;
 
 use crate::content::catalogue::{self, Catalogue};
+use crate::simulation::labs::Effort;
 use crate::simulation::simulator::{self, CacheMode};
 use crate::support::config;
 use cli_support::files::write_atomically;
@@ -39,11 +40,12 @@ pub(super) struct Stamp {
 
 /// What a successful build leaves in [`RECORDS`].
 #[derive(Deserialize, Serialize)]
-struct Record {
+pub(super) struct Record {
     inputs: u64,
     trusts_cache: bool,
     output: u64,
-    notices: Vec<String>,
+    pub(super) compression: Effort,
+    pub(super) notices: Vec<String>,
 }
 
 impl Stamp {
@@ -70,10 +72,10 @@ impl Stamp {
     }
 
     /// Records that these inputs produced the files in `book` and these notices. A failure only costs a rebuild.
-    pub(super) fn record(self, book: &Path, notices: Vec<String>) {
+    pub(super) fn record(self, book: &Path, compression: Effort, notices: Vec<String>) {
         let Stamp { inputs, trusts_cache, record_file } = self;
         if let Some(output) = files::hash_tree(book)
-            && let Ok(json) = serde_json::to_string(&Record { inputs, trusts_cache, output, notices })
+            && let Ok(json) = serde_json::to_string(&Record { inputs, trusts_cache, output, compression, notices })
             && let Some(folder) = record_file.parent()
         {
             let _ = fs::create_dir_all(folder);
@@ -81,13 +83,13 @@ impl Stamp {
         }
     }
 
-    /// The notices from building `book`, if it was built from these inputs and has not been altered since.
-    pub(super) fn recorded_notices(&self, root: &Path, book: &Path) -> Option<Vec<String>> {
+    /// The record of building `book`, if it was built from these inputs and has not been altered since.
+    pub(super) fn current_record(&self, root: &Path, book: &Path) -> Option<Record> {
         let record: Record = serde_json::from_slice(&fs::read(&self.record_file).ok()?).ok()?;
         let is_current = record.inputs == self.inputs
             && Some(record.output) == files::hash_tree(book)
             && (record.trusts_cache == self.trusts_cache || committed_results_are_fresh(root));
-        is_current.then_some(record.notices)
+        is_current.then_some(record)
     }
 }
 
@@ -115,12 +117,13 @@ mod tests {
         for file in ["book.toml", "src/SUMMARY.md", "target/book/index.html"] {
             workspace.write(file, "");
         }
-        let header = format!("sources\t{}\n", Snapshot::read(root).unwrap().ledger());
-        workspace.write("crates/site/book/cache/ledger.tsv", &header);
+        let line = format!("ledger {}\n", Snapshot::read(root).unwrap().ledger());
+        workspace.write("crates/site/book/cache/fingerprint.txt", &line);
+        workspace.write("crates/site/book/cache/ledger.tsv", "");
         let stamp = |mode| Stamp::take(root, book, mode).unwrap();
         let reused_by = |built_with| {
-            stamp(built_with).record(book, Vec::new());
-            [&Trusted, &Checked].map(|mode| stamp(mode).recorded_notices(root, book).is_some())
+            stamp(built_with).record(book, Effort::Thorough, Vec::new());
+            [&Trusted, &Checked].map(|mode| stamp(mode).current_record(root, book).is_some())
         };
         assert_eq!([reused_by(&Trusted), reused_by(&Checked)], [[true; 2]; 2]);
         workspace.write("crates/sim/src/lib.rs", "pub const N: u8 = 2;");

@@ -318,6 +318,28 @@ fn serving_and_building_share_a_book_if_both_trust_the_cache() {
 }
 
 #[test]
+fn building_after_serving_compresses_the_modules_as_a_new_build_would() {
+    let dir = small_book();
+    let (root, build) = (dir.path(), &mut command(dir.path(), &["build"]));
+    build.env("DSR_TRUST_CACHE", "1");
+    let module: String = (0..5_000).map(|n| (n * n).to_string()).collect();
+    write(root, "crates/browser/labs/src/worker.js", "");
+    write(root, "crates/browser/labs/prebuilt/01.wasm", &format!("\0asm{module}"));
+    let script = || fs::read_to_string(root.join("target/book/assets/labs/01.js")).unwrap();
+    assert!(builds_on_start(root));
+    let served = script();
+    assert!(!builds(build));
+    let reused = (script(), page(root));
+    assert!(reused.0.len() < served.len());
+    assert!(!builds_on_start(root));
+    assert_eq!(script(), reused.0);
+
+    fs::remove_dir_all(root.join("target")).unwrap();
+    assert!(builds(build));
+    assert_eq!((script(), page(root)), reused);
+}
+
+#[test]
 fn checking_and_computing_always_build() {
     let dir = small_book();
     assert!(builds(&mut command(dir.path(), &["build"])));

@@ -1,7 +1,8 @@
 //! The on-disk result cache: one TSV file per design and one for the ledger.
 //!
-//! The first line of a file holds the fingerprint of its sources. Every other line is a query and its JSON result.
+//! Each line is a query and its JSON result. The fingerprints of the files' sources are [`recorded`] beside them.
 
+use crate::simulation::fingerprint::recorded;
 use anyhow::Result;
 use std::collections::BTreeMap;
 use std::fs;
@@ -11,8 +12,6 @@ use std::path::{Path, PathBuf};
 pub(super) const COMMITTED: &str = "crates/site/book/cache";
 /// Where an ordinary build stores the results that it had to compute.
 pub(super) const LOCAL: &str = "target/book-cache";
-
-const HEADER: &str = "sources\t";
 
 /// How a build uses cached results.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,14 +73,9 @@ pub(super) struct CacheFile {
 impl CacheFile {
     /// Reads a file, treating a missing or unreadable one as empty.
     pub(super) fn read(folder: &Path, name: &str) -> Self {
+        let fingerprint = recorded::read(folder).remove(name).unwrap_or_default();
         let text = fs::read_to_string(path(folder, name)).unwrap_or_default();
-        let mut lines = text.lines();
-        let fingerprint = lines
-            .next()
-            .and_then(|line| line.strip_prefix(HEADER))
-            .unwrap_or_default()
-            .to_owned();
-        let rows = lines.filter_map(|line| line.split_once('\t'));
+        let rows = text.lines().filter_map(|line| line.split_once('\t'));
         Self { fingerprint, results: rows.map(|(query, result)| (query.into(), result.into())).collect() }
     }
 
@@ -92,8 +86,13 @@ impl CacheFile {
             .iter()
             .map(|(query, result)| format!("{query}\t{result}\n"))
             .collect();
-        fs::create_dir_all(folder)?;
-        cli_support::files::write_atomically(&path(folder, name), &format!("{HEADER}{}\n{rows}", self.fingerprint))
+        // An interrupted write must not leave the new results under the old fingerprint.
+        let mut fingerprints = recorded::read(folder);
+        fingerprints.remove(name);
+        recorded::write(folder, &fingerprints)?;
+        cli_support::files::write_atomically(&path(folder, name), &rows)?;
+        fingerprints.insert(name.into(), self.fingerprint.clone());
+        recorded::write(folder, &fingerprints)
     }
 }
 

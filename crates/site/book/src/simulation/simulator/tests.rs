@@ -6,6 +6,7 @@ use crate::fixture::{self, Workspace};
 use std::sync::atomic::AtomicUsize;
 
 const COMMITTED_FILE: &str = "crates/site/book/cache/02.tsv";
+const FINGERPRINTS: &str = "crates/site/book/cache/fingerprint.txt";
 
 /// Queries each setting twice, as a build might, and returns how often the program ran.
 fn build(workspace: &Workspace, mode: CacheMode, settings: &[&str]) -> usize {
@@ -33,6 +34,11 @@ fn fresh_clone() -> Workspace {
     workspace
 }
 
+/// The committed results of design 02, and the fingerprints.
+fn read_committed(workspace: &Workspace) -> [String; 2] {
+    [COMMITTED_FILE, FINGERPRINTS].map(|file| workspace.read(file))
+}
+
 fn change_the_model(workspace: &Workspace) {
     workspace.write("crates/sim/src/lib.rs", "pub const N: u8 = 2;");
 }
@@ -40,13 +46,13 @@ fn change_the_model(workspace: &Workspace) {
 #[test]
 fn stale_and_new_results_are_computed_once_without_touching_the_committed_cache() {
     let workspace = fresh_clone();
-    let committed = workspace.read(COMMITTED_FILE);
+    let committed = read_committed(&workspace);
     assert_eq!(build(&workspace, Checked, &["storm=2", ""]), 0);
     assert_eq!(build(&workspace, Checked, &["storm=3", ""]), 1);
     change_the_model(&workspace);
     assert_eq!(build(&workspace, Checked, &["storm=3", ""]), 2);
     assert_eq!(build(&workspace, Checked, &["storm=3", ""]), 0);
-    assert_eq!(workspace.read(COMMITTED_FILE), committed);
+    assert_eq!(read_committed(&workspace), committed);
 }
 
 #[test]
@@ -81,7 +87,7 @@ fn a_comparison_accepts_stale_results_unless_one_differs_or_is_missing() {
             .unwrap_err()
             .contains("02.tsv: “shown storm=3” is missing")
     );
-    workspace.write(COMMITTED_FILE, "sources\told\nshown storm=2\t[]\n");
+    workspace.write(COMMITTED_FILE, "shown storm=2\t[]\n");
     let error = compare("storm=2").unwrap_err();
     assert!(
         error.contains("“shown storm=2” has changed") && error.contains("`cargo book compute 02`"),
@@ -92,12 +98,12 @@ fn a_comparison_accepts_stale_results_unless_one_differs_or_is_missing() {
 #[test]
 fn an_update_by_name_leaves_other_stale_files_alone() {
     let workspace = fresh_clone();
-    let committed = workspace.read(COMMITTED_FILE);
+    let committed = read_committed(&workspace);
     change_the_model(&workspace);
     assert_eq!(build(&workspace, UpdateOnly(vec!["09".into()]), &["", "storm=3"]), 1);
-    assert_eq!(workspace.read(COMMITTED_FILE), committed);
+    assert_eq!(read_committed(&workspace), committed);
     assert_eq!(build(&workspace, UpdateOnly(vec!["02".into()]), &[""]), 1);
-    assert_ne!(workspace.read(COMMITTED_FILE), committed);
+    assert_ne!(read_committed(&workspace), committed);
 }
 
 #[test]
@@ -115,9 +121,9 @@ fn corrupt_lines_and_failed_queries_are_computed_again() {
 fn only_a_successful_refresh_drops_unused_results() {
     let workspace = fresh_clone();
     build(&workspace, Refresh, &["strom=2"]);
-    assert_eq!(workspace.read(COMMITTED_FILE).lines().count(), 3);
-    assert_eq!(build(&workspace, Refresh, &[""]), 1);
     assert_eq!(workspace.read(COMMITTED_FILE).lines().count(), 2);
+    assert_eq!(build(&workspace, Refresh, &[""]), 1);
+    assert_eq!(workspace.read(COMMITTED_FILE).lines().count(), 1);
 }
 
 #[test]
@@ -125,11 +131,24 @@ fn an_update_recomputes_only_stale_results_and_drops_unused_ones() {
     let workspace = fresh_clone();
     workspace.write("crates/designs/09-lease/src/lib.rs", "pub static DESIGN: u8 = 2;");
     assert_eq!(build(&workspace, Update, &[""]), 0);
-    let committed = workspace.read(COMMITTED_FILE);
-    assert_eq!(committed.lines().count(), 2);
+    let committed = read_committed(&workspace);
+    assert_eq!(committed[0].lines().count(), 1);
     workspace.write("crates/designs/02-search/src/lib.rs", "pub static DESIGN: u8 = 2;");
     assert_eq!(build(&workspace, Update, &[""]), 1);
-    assert_ne!(workspace.read(COMMITTED_FILE), committed);
+    assert_ne!(read_committed(&workspace), committed);
+}
+
+#[test]
+fn an_edit_that_changes_no_result_changes_only_its_own_fingerprint() {
+    let workspace = fresh_clone();
+    workspace.write(FINGERPRINTS, &(workspace.read(FINGERPRINTS) + "09 other\n"));
+    let [results, fingerprints] = read_committed(&workspace);
+    change_the_model(&workspace);
+    assert_eq!(build(&workspace, Update, &["storm=2", ""]), 2);
+    let [new_results, new_fingerprints] = read_committed(&workspace);
+    assert_eq!(new_results, results);
+    assert_ne!(new_fingerprints, fingerprints);
+    assert!(new_fingerprints.ends_with("\n09 other\n"), "{new_fingerprints}");
 }
 
 #[test]
@@ -151,6 +170,10 @@ fn stale_files_are_listed() {
     assert_eq!(stale(), [Path::new("crates/site/book/cache/ledger.tsv")]);
     change_the_model(&workspace);
     build(&workspace, Checked, &[""]);
+    assert_eq!(stale()[0], Path::new(COMMITTED_FILE));
+    build(&workspace, Update, &[""]);
+    assert_eq!(stale().len(), 1);
+    std::fs::remove_file(workspace.root().join(COMMITTED_FILE)).unwrap();
     assert_eq!(stale()[0], Path::new(COMMITTED_FILE));
 }
 

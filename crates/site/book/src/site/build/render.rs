@@ -27,7 +27,7 @@ pub(super) struct Rendered {
 }
 
 /// Builds into an empty folder.
-pub(super) fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Result<Rendered> {
+pub(super) fn into_folder(root: &Path, folder: &Path, cache: CacheMode, compression: labs::Effort) -> Result<Rendered> {
     let mut notices = Vec::new();
     let mut report = |notice: String| {
         eprintln!("{notice}");
@@ -48,7 +48,7 @@ pub(super) fn into_folder(root: &Path, folder: &Path, cache: CacheMode) -> Resul
     book.with_preprocessor(Workbook(cache.clone()));
     book.with_preprocessor(StrictKatex);
     let ((result, warnings), labs) = std::thread::scope(|threads| {
-        let labs = threads.spawn(|| (labs::Scripts::load(root), labs::stale_notice(root)));
+        let labs = threads.spawn(|| (labs::Scripts::load(root, compression), labs::stale_notice(root)));
         (log::capture(|| book.build()), labs.join())
     });
     result?;
