@@ -23,7 +23,7 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     for release in repo::releases_since(OLDEST_SUPPORTED) {
         let extracted = package.join(release.version);
         release.extract(sh, &["exercises", "solutions"], &extracted)?;
-        if designs.is_empty() && extracted.join(RACE_SOLUTIONS).exists() {
+        if designs.is_empty() {
             // Every release uses one folder. Given a second package of this name, cargo would reuse the first's build.
             races_still_win(sh, &extracted.join(RACE_SOLUTIONS), &package.join("races"))
                 .with_context(|| format!("a race's answer from {} no longer wins", release.version))?;

@@ -35,7 +35,7 @@ pub(crate) const RELEASES: &[Release] = &[
 ];
 
 /// The oldest release whose Rust answers and courses must keep working.
-pub(crate) const OLDEST_SUPPORTED: &str = "0.17.0";
+pub(crate) const OLDEST_SUPPORTED: &str = "0.18.0";
 
 /// That release and every later one.
 pub(crate) fn releases_since(version: &str) -> impl Iterator<Item = &'static Release> {

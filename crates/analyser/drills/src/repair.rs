@@ -143,10 +143,6 @@ pub fn check_file(root: &Path, number: &str, answer: &Path) -> Result<Verdict, E
 fn plot(drill: &Drill, yours: Point) -> Plot {
     let mut points = drill.results.repairs.clone();
     points.retain(|point| point.label != yours.label);
-    // Results from 0.16.0 called a repair a mitigation without applying it to the outage.
-    for point in &mut points {
-        point.mitigated &= point.ends_outage.is_some();
-    }
     points.push(Point { yours: true, ..yours });
     points.sort_by(|a, b| a.cost.total_cmp(&b.cost));
     let mut note = format!("The comparison counts an engineer-day as {}.", amount(DAY_RATE, "$"));

@@ -152,13 +152,9 @@ fn a_structural_change_can_pass_but_is_never_said_to_end_an_outage() {
 }
 
 #[test]
-fn a_drill_from_release_0_16_acts_two_thirds_of_the_way_through() {
-    let mut drill = storm(&[("act_at = 45", "")]);
-    // That release recorded this without applying the rollback to the outage.
-    let recorded = r#"[{"label":"roll-back","cost":0,"on_time":0,"passed":false,"mitigated":true,"yours":false}]"#;
-    drill.results.repairs = serde_json::from_str(recorded).unwrap();
-    let plot = expect(&drill, &["queue"], Stage::Solved, ["Yes", "Yes"]).plot.unwrap();
-    assert!(plot.text().contains("fails      roll-back"), "{}", plot.text());
+fn a_drill_without_act_at_acts_two_thirds_of_the_way_through() {
+    let drill = storm(&[("act_at = 45", "")]);
+    expect(&drill, &["queue"], Stage::Solved, ["Yes", "Yes"]);
     expect(&drill, &["roll-back"], Stage::Repair, ["No. You act at 60 s", "No"]);
     expect(&drill, &["throttle"], Stage::Mitigated, ["Yes. You act at 60 s", "No"]);
 }
