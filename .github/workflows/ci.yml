@@ -155,7 +155,7 @@ jobs:
           done
 
   test:
-    name: cargo test on ${{ matrix.os }}, ${{ matrix.rust }} Rust
+    name: cargo test-all on ${{ matrix.os }}, ${{ matrix.rust }} Rust
     if: vars.UPSTREAM == 'true' || (github.event.pull_request.head.repo.fork && !github.event.repository.fork)
     strategy:
       fail-fast: false
@@ -180,12 +180,12 @@ jobs:
       - uses: Swatinem/rust-cache@v2
         with:
           cache-on-failure: true
-      - run: cargo test --locked --no-fail-fast
+      - run: cargo test-all --locked --no-fail-fast
       # Cargo reports an unused dependency only once it has compiled the package.
       - name: cargo check prints no warnings about a manifest
         shell: bash
         run: |
-          cargo check --locked --all-targets --color never 2>&1 | tee "$RUNNER_TEMP/output"
+          cargo check --locked --workspace --all-targets --color never 2>&1 | tee "$RUNNER_TEMP/output"
           if grep -E '^warning: unused (build )?dependency|--> .*Cargo\.toml' "$RUNNER_TEMP/output"; then exit 1; fi
 
   advisories:

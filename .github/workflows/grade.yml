@@ -131,7 +131,7 @@ jobs:
           echo "::stop-commands::$(openssl rand -hex 16)"
           # The rows say who was not graded.
           docker run --rm --user "$(id -u):$(id -g)" --volume "$PWD:$PWD" --volume "$class:$class" --workdir "$PWD" \
-            --env "CARGO_HOME=$PWD/target/cargo" --env CARGO_PROFILE_DEV_DEBUG=false --env DSR_DESIGNS "$IMAGE" \
+            --env "CARGO_HOME=$PWD/target/cargo" --env DSR_DESIGNS "$IMAGE" \
             cargo run --quiet --locked --package learn -- grade --lms none --no-cache --junit ${OPTION:+"$OPTION"} \
             --directory "$class/answers" --out "$class/results" -- "${names[@]}" || [ -f "$class/results/steps.csv" ]
           cd "$RUNNER_TEMP"
@@ -224,7 +224,7 @@ jobs:
           echo "::stop-commands::$(openssl rand -hex 16)"
           # Any runner can download the run's other artifacts, so the code runs in a container that has no network.
           docker run --rm --network none --user "$(id -u):$(id -g)" --volume "$PWD:$PWD" --workdir "$PWD" \
-            --env "CARGO_HOME=$PWD/target/cargo" --env CARGO_PROFILE_DEV_DEBUG=false --env DSR_DESIGNS "$IMAGE" \
+            --env "CARGO_HOME=$PWD/target/cargo" --env DSR_DESIGNS "$IMAGE" \
             scripts/grade --compile ${OPTION:+"$OPTION"} target/answers
           # A link that the code left would lead out of the container.
           [ -z "$(find target/grade -type l)" ]

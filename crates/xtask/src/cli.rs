@@ -21,7 +21,7 @@ pub(crate) enum Task {
     Ci {
         #[command(flatten)]
         args: ci::Args,
-        /// Run only the Rust lints, the static checks and `cargo test`
+        /// Run only the Rust lints, the static checks and `cargo test-all`
         #[arg(long, conflicts_with = "parts")]
         quick: bool,
     },

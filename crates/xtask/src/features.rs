@@ -4,13 +4,13 @@
 //! compiled twice. `workspace-hack` requests the union for the exercises' dependencies, and `tools-hack` for the rest.
 //! This compares `cargo tree` outputs to find what they lack. Decision 0004 explains why we don't use cargo-hakari.
 
+use crate::test_all;
 use anyhow::{Result, ensure};
 use std::collections::{BTreeMap, BTreeSet};
 use xshell::{Shell, cmd};
 
-/// The `cargo tree` arguments that select what each command builds, starting with plain `cargo test`.
+/// The `cargo tree` arguments that select what each command builds, apart from the tests.
 const COMMANDS: &[&str] = &[
-    "--edges normal,build,dev",
     "--package photo-store",
     "--package drill-exercises",
     "--package drills --edges no-dev",
@@ -50,27 +50,43 @@ const BUILD: &str = "build-dependencies";
 type Features = BTreeMap<(String, &'static str), BTreeSet<String>>;
 
 pub(crate) fn check(sh: &Shell) -> Result<()> {
-    TARGETS.into_iter().try_for_each(|target| check_target(sh, target))
+    let everything = test_all::packages(sh)?;
+    let tools = [everything.clone(), test_all::without_default_members(sh)?].concat();
+    let mut commands = vec![
+        ("cargo test".into(), Vec::new()),
+        ("cargo test-all".into(), everything),
+        ("cargo xtask ci test/tools".into(), tools),
+    ];
+    for command in COMMANDS {
+        commands.push((
+            format!("cargo tree {command}"),
+            command.split(' ').map(String::from).collect(),
+        ));
+    }
+    TARGETS
+        .into_iter()
+        .try_for_each(|target| check_target(sh, &commands, target))
 }
 
-fn check_target(sh: &Shell, target: &str) -> Result<()> {
-    let resolved = COMMANDS
+/// Each command has a name, and its arguments for `cargo tree`.
+fn check_target(sh: &Shell, commands: &[(String, Vec<String>)], target: &str) -> Result<()> {
+    let resolved = commands
         .iter()
-        .map(|command| resolve(sh, command, target))
+        .map(|(_, args)| resolve(sh, args, target))
         .collect::<Result<Vec<_>>>()?;
     let mut union = Features::new();
     for (key, features) in resolved.iter().flatten() {
         union.entry(key.clone()).or_default().extend(features.iter().cloned());
     }
     let mut consistent = true;
-    for (command, dependencies) in COMMANDS.iter().zip(&resolved) {
+    for ((command, _), dependencies) in commands.iter().zip(&resolved) {
         for (key @ (package, section), features) in dependencies {
             let missing: Vec<_> = union[key]
                 .difference(features)
                 .filter(|feature| !is_exempt(package, feature))
                 .collect();
             if !missing.is_empty() {
-                println!("✗ {package} in [{section}] lacks {missing:?} for `cargo tree {command}`");
+                println!("✗ {package} in [{section}] lacks {missing:?} for `{command}`");
                 consistent = false;
             }
         }
@@ -83,7 +99,7 @@ fn check_target(sh: &Shell, target: &str) -> Result<()> {
     println!(
         "{target}: {} dependencies have consistent features across {} commands",
         union.len(),
-        COMMANDS.len()
+        commands.len()
     );
     Ok(())
 }
@@ -96,8 +112,7 @@ fn is_exempt(package: &str, feature: &str) -> bool {
             .any(|(exempt, features)| name == *exempt && features.contains(&feature))
 }
 
-fn resolve(sh: &Shell, command: &str, target: &str) -> Result<Features> {
-    let args = command.split(' ');
+fn resolve(sh: &Shell, args: &[String], target: &str) -> Result<Features> {
     let format = "{p};{f}";
     let tree = cmd!(
         sh,
@@ -107,7 +122,8 @@ fn resolve(sh: &Shell, command: &str, target: &str) -> Result<Features> {
     let features = parse_tree(&tree);
     ensure!(
         !features.is_empty(),
-        "found no dependencies in the output of `cargo tree {command}`"
+        "found no dependencies in the output of `cargo tree {}`",
+        args.join(" ")
     );
     Ok(features)
 }

@@ -13,6 +13,7 @@ mod pack;
 mod released_answers;
 mod repo;
 mod speed;
+mod test_all;
 mod verify;
 
 use anyhow::Result;

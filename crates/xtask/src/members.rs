@@ -138,7 +138,7 @@ mod tests {
     }
 
     #[test]
-    fn cargo_test_covers_every_crate_and_solution() {
+    fn every_package_is_a_member_and_cargo_test_covers_the_designs_and_their_solutions() {
         let root = cli_support::root::find().unwrap();
         let mut expected = Vec::new();
         for entry in WalkDir::new(root.join("crates")).max_depth(2).into_iter().flatten() {
@@ -169,7 +169,14 @@ mod tests {
         expected.sort();
         let manifest = fs::read_to_string(root.join("Cargo.toml")).unwrap();
         assert_eq!(list(&manifest, "members"), expected, "list every package, sorted");
-        expected.retain(|member| !member.starts_with("exercises/"));
-        assert_eq!(list(&manifest, "default-members"), expected);
+        let defaults = list(&manifest, "default-members");
+        assert!(defaults.is_sorted(), "sort `default-members`");
+        for member in &expected {
+            // The drills' solutions need the analyser.
+            if member.starts_with("crates/designs") || member.starts_with("solutions/") && member != "solutions/drills"
+            {
+                assert!(defaults.contains(member), "add {member} to `default-members`");
+            }
+        }
     }
 }

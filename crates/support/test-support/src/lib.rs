@@ -12,6 +12,9 @@
 //! a_sum_has_no_order();
 //! ```
 
+// Recent Cargo warns about a dependency that no code names.
+use tools_hack as _;
+
 use proptest::test_runner::{Config, RngSeed};
 
 /// Runs `cases` cases with a fixed seed and no regression files. The `ROUNDS` environment variable multiplies the

@@ -24,7 +24,7 @@ pub(super) fn artifacts(sh: &Shell) -> (PathBuf, PathBuf) {
 }
 
 /// Builds the programs that the folder and browser checks run. Selected together, they have the same features as in
-/// `cargo test`, so cargo reuses that build. `release/dsr` checks that `dsr` also builds alone.
+/// `cargo test-all`, so cargo reuses that build. `release/dsr` checks that `dsr` also builds alone.
 pub(super) fn build_programs(sh: &Shell) -> Result<()> {
     cmd!(sh, "cargo build --locked --package dsr --package learn --package room").run()?;
     // A later build may replace the original while a check is running it.

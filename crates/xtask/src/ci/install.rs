@@ -2,7 +2,7 @@
 
 use super::sandbox::{Sandbox, commit_all};
 use super::server::Server;
-use super::{book, expect};
+use super::{book, expect, testing};
 use crate::repo;
 use anyhow::{Result, ensure};
 use regex::Regex;
@@ -39,6 +39,7 @@ pub(super) fn fresh_clone(source: &Shell) -> Result<()> {
     );
     server.interrupt(sh)?;
     cmd!(sh, "cargo test").run()?;
+    testing::tools(sh)?;
     expect::contains(&cmd!(sh, "cargo learn").read()?, "01/predict")?;
     sandbox.expect_no_stray_files()
 }

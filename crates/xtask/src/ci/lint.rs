@@ -1,7 +1,7 @@
 //! Static checks: formatters, linters and licences.
 
 use super::coverage::Coverage;
-use crate::repo;
+use crate::{repo, test_all};
 use anyhow::{Context, Result, ensure};
 use regex::Regex;
 use xshell::{Shell, cmd};
@@ -46,9 +46,9 @@ pub(super) fn clippy(sh: &Shell) -> Result<()> {
 
 /// The sample is the crates with a public API of their own.
 pub(super) fn rustdoc(sh: &Shell, coverage: Coverage) -> Result<()> {
-    let packages: &[&str] = match coverage {
-        Coverage::Sample => &["--package=sim", "--package=models", "--package=judge"],
-        Coverage::Full => &[],
+    let packages = match coverage {
+        Coverage::Sample => Vec::from(["--package=sim", "--package=models", "--package=judge"].map(String::from)),
+        Coverage::Full => test_all::packages(sh)?,
     };
     Ok(cmd!(sh, "cargo doc --locked --no-deps --keep-going {packages...}")
         .env("RUSTDOCFLAGS", "-D warnings")

@@ -3,12 +3,12 @@
 use anyhow::{Context, Result};
 use xshell::{Shell, cmd};
 
-/// Arguments for `cargo test`. Tests that link this workspace's libraries need the compiler that built them.
+/// Cargo commands. Tests that link this workspace's libraries need the compiler that built them.
 const TESTS: [&str; 4] = [
-    "--test language --test builds",
-    "--test language -- --ignored generated:: grown:: --skip nightly_",
-    "--package book --lib --test book -- simulator:: repository::",
-    "--package learn --test commands -- doctor:: dispute",
+    "test-all --test language --test builds",
+    "test-all --test language -- --ignored generated:: grown:: --skip nightly_",
+    "test --package book --lib --test book -- simulator:: repository::",
+    "test --package learn --test commands -- doctor:: dispute",
 ];
 
 pub(super) fn check(sh: &Shell) -> Result<()> {
@@ -33,7 +33,7 @@ pub(super) fn check(sh: &Shell) -> Result<()> {
     }
     let config = format!("target.'cfg(all())'.runner = {}", toml::Value::from(runner));
     for tests in TESTS {
-        cmd!(sh, "cargo test --locked --config {config}")
+        cmd!(sh, "cargo --locked --config {config}")
             .args(tests.split(' '))
             .run()?;
     }

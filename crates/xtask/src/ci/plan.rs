@@ -10,8 +10,6 @@ use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
-const BUILD_EXAMPLES: &str = "build --locked --example respond";
-
 /// A prime, so that the nightly workflow reaches every shard even if only every second or third run starts.
 const MUTANT_SHARDS: usize = 23;
 
@@ -27,6 +25,7 @@ pub(super) const QUICK: &[&str] = &[
     "lint/clippy",
     "exercises/static",
     "test/default",
+    "test/tools",
 ];
 
 #[derive(Clone, Copy, PartialEq)]
@@ -67,12 +66,13 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("lint/licences", lint::licences),
         Step::new("lint/clippy", lint::clippy),
         Step::new("exercises/upgrade", |sh| upgrade::check(sh, Sample)),
-        cargo("test/build", "test --locked --no-run"),
+        cargo("test/build", "test-all --locked --no-run"),
         cargo("setup/book", "build --locked --package book"),
         Step::new("setup/programs", folder::build_programs),
-        cargo("setup/examples", BUILD_EXAMPLES),
+        Step::new("setup/examples", step_runner::build_example),
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Ci)).after(&["setup/book"]),
         cargo("test/default", "test --locked --no-fail-fast").after(&["test/build"]),
+        Step::new("test/tools", testing::tools).after(&["test/build"]),
         Step::new("book/build", |sh| book::build(sh, Suite::Ci)).after(&["labs/build"]),
         Step::new("book/check", book::check).after(&["book/build"]),
         Step::new("test/slow", |sh| testing::slow(sh, Sample)).after(&["test/build"]),
@@ -112,7 +112,7 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Nightly)),
         Step::new("book/build", |sh| book::build(sh, Suite::Nightly)).after(&["labs/build"]),
         Step::new("setup/programs", folder::build_programs),
-        cargo("setup/examples", BUILD_EXAMPLES),
+        Step::new("setup/examples", step_runner::build_example),
         Step::new("folder/pack", |sh| folder::pack(sh, Full)).after(&["book/build"]),
         // The steps that CI runs with `Sample`, in full. A release must pass this part and `browser`.
         Step::new("release/tests", |sh| testing::slow(sh, Full)).apart_from(&["exercises"]),

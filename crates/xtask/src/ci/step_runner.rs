@@ -3,7 +3,7 @@
 use super::coverage::Coverage;
 use super::outdated;
 use crate::labs::PREBUILT;
-use crate::repo;
+use crate::{repo, test_all};
 use anyhow::{Context, Result, ensure};
 use design_schema::comparisons::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
@@ -11,6 +11,12 @@ use std::env::consts::EXE_SUFFIX;
 use std::path::Path;
 use std::process::Command;
 use xshell::{Shell, cmd};
+
+/// Builds the native side of the comparison. With the packages of `cargo test-all`, cargo reuses that build.
+pub(super) fn build_example(sh: &Shell) -> Result<()> {
+    let packages = test_all::packages(sh)?;
+    Ok(cmd!(sh, "cargo build --locked {packages...} --example respond").run()?)
+}
 
 /// Checks the committed module, stale or not.
 pub(super) fn parity(sh: &Shell, coverage: Coverage) -> Result<()> {

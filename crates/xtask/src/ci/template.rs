@@ -9,7 +9,8 @@ use xshell::{Shell, cmd};
 /// The template, and the module that lists and embeds its files.
 const TEMPLATE: [&str; 2] = ["crates/xtask/template", "crates/xtask/src/new_design/template.rs"];
 
-const EXPECTED_CHANGES: [&str; 11] = [
+const EXPECTED_CHANGES: [&str; 12] = [
+    ".cargo/config.toml",
     "Cargo.lock",
     "Cargo.toml",
     "crates/designs/99-example/",
@@ -118,6 +119,7 @@ fn check_changed_files(sh: &Shell) -> Result<()> {
         "expected changes to {EXPECTED_CHANGES:?}, but found:\n{status}"
     );
     for (file, added) in [
+        (".cargo/config.toml", 1),
         ("Cargo.toml", 7),
         ("crates/designs/Cargo.toml", 3),
         ("crates/designs/src/lib.rs", 5),

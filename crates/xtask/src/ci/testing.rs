@@ -1,6 +1,7 @@
 //! Summarises test runs, and defines those that need more than one cargo command.
 
 use super::coverage::Coverage;
+use crate::test_all;
 use anyhow::Result;
 use xshell::{Shell, cmd};
 
@@ -24,7 +25,7 @@ const SLOWEST_TESTS: &[&str] = &[
     "garbage_is_rejected_or_run_without_a_crash",
     "mutated_examples_are_rejected_or_analysed",
     "mutations::",
-    // Recorded results. `cargo test` still checks the drills' dashboards.
+    // Recorded results. `cargo test-all` still checks the drills' dashboards.
     "every_drill_is_fair_and_its_results_are_current",
     "reference_reports_are_reproducible",
     // The sample grades week 3, and compares every week's command with its slides.
@@ -34,6 +35,12 @@ const SLOWEST_TESTS: &[&str] = &[
     // The room and `dsr read` each take 30 s to time out.
     "a_client_that_stops_reading_is_dropped",
 ];
+
+/// Runs what `cargo test-all` adds to `cargo test`.
+pub(super) fn tools(sh: &Shell) -> Result<()> {
+    let exclusions = test_all::without_default_members(sh)?;
+    Ok(cmd!(sh, "cargo test-all --locked --no-fail-fast {exclusions...}").run()?)
+}
 
 /// Runs the ignored tests, except those named `nightly_…`, which have steps of their own, and the customers, of which
 /// a solution must fail one.
@@ -46,7 +53,7 @@ pub(super) fn slow(sh: &Shell, coverage: Coverage) -> Result<()> {
     let skips = left_out.iter().flat_map(|filter| ["--skip", filter]);
     Ok(cmd!(
         sh,
-        "cargo test --locked --no-fail-fast --tests -- --ignored --skip nightly_ --skip ::customer_ {skips...}"
+        "cargo test-all --locked --no-fail-fast --tests -- --ignored --skip nightly_ --skip ::customer_ {skips...}"
     )
     .run()?)
 }
@@ -77,7 +84,7 @@ pub(super) fn shuffled(sh: &Shell) -> Result<()> {
     for threads in [Some("--test-threads=1"), None] {
         cmd!(
             sh,
-            "cargo test --locked --tests --config {runner} -- -Zunstable-options --shuffle {threads...}"
+            "cargo test-all --locked --tests --config {runner} -- -Zunstable-options --shuffle {threads...}"
         )
         .run()?;
     }

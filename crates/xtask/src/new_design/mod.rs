@@ -13,6 +13,7 @@ use crate::members;
 use crate::runner;
 use crate::steps::Catalogue;
 use crate::term::say;
+use crate::test_all;
 use crate::verify;
 use crate::workspace::Workspace;
 use anyhow::{Context, Result, bail};
@@ -152,6 +153,14 @@ pub(crate) fn new_design(session: &Session, input: &str) -> Result<Outcome> {
         &path,
         crate::members::add_design(&text, &names.folder()).ok(),
         &register::members_instructions(&names.folder()),
+    )?;
+    let path = session.place.root.join(test_all::CONFIG);
+    let text = workbook::read_text(&path)?;
+    write_or_explain(
+        &session.place,
+        &path,
+        test_all::exclude(&text, &names.slug),
+        &format!("In {}: \"{}\",\n", test_all::ALIAS, test_all::exclusion(&names.slug)),
     )?;
     let path = session.place.root.join("src/SUMMARY.md");
     let text = workbook::read_text(&path)?;

@@ -1,7 +1,7 @@
 //! Derives the cargo manifests of a learner's folder from the repository's, by walking the dependency graph.
 
 use super::OVERLAY;
-use crate::{members, repo};
+use crate::{members, repo, test_all};
 use anyhow::{Context, Result};
 use std::collections::{BTreeMap, BTreeSet};
 use toml_edit::{DocumentMut, Item};
@@ -72,8 +72,8 @@ pub(super) fn prune_overrides(manifest: &str, lock_file: &str) -> Result<String>
 }
 
 pub(super) fn cargo_config(sh: &Shell) -> Result<String> {
-    let mut config: DocumentMut = sh.read_file(".cargo/config.toml")?.parse()?;
-    retain(&mut config["alias"], |name| name != "xtask");
+    let mut config: DocumentMut = sh.read_file(test_all::CONFIG)?.parse()?;
+    retain(&mut config["alias"], |name| !["xtask", test_all::ALIAS].contains(&name));
     Ok(config.to_string())
 }
 
@@ -165,9 +165,10 @@ mod tests {
         }
         for absent in [
             "package xtask",
+            "test-all",
             "crates/xtask",
             "solutions/",
-            "test-support",
+            "crates/support/test-support",
             "mdbook",
             "crates/evidence/ledger",
             "profile.wasm",

@@ -5,6 +5,7 @@ use std::fs;
 
 const REGISTRY: &str = include_str!("../../../designs/src/lib.rs");
 const FACADE_MANIFEST: &str = include_str!("../../../designs/Cargo.toml");
+const CONFIG: &str = include_str!("../../../../.cargo/config.toml");
 
 const SUMMARY: &str = "# Designs\n\n- [02 Fan-out](designs/02-fan-out-search/README.md)\n\n# Teach\n\n- [Teaching 02](designs/02-fan-out-search/facilitate.md)\n";
 
@@ -21,6 +22,8 @@ fn clone() -> Fixture {
     fs::write(clone.path("crates/designs/tests/simulations/main.rs"), "").unwrap();
     fs::write(clone.path("src/SUMMARY.md"), SUMMARY).unwrap();
     fs::write(clone.path("Cargo.toml"), MEMBERS).unwrap();
+    fs::create_dir_all(clone.path(".cargo")).unwrap();
+    fs::write(clone.path(".cargo/config.toml"), CONFIG).unwrap();
     clone
 }
 
@@ -47,6 +50,7 @@ fn creates_and_registers_a_design() {
             "Cargo.toml",
             "search\",\n    \"exercises/99-some-store\",\n    \"solutions/99-some-store\",\n]",
         ),
+        (".cargo/config.toml", "\",\n    \"--exclude=some-store\",\n]"),
         ("src/SUMMARY.md", "- [99 Some store](designs/99-some-store/README.md)"),
         ("crates/designs/tests/simulations/main.rs", "mod some_store;"),
         (
@@ -98,12 +102,14 @@ fn prints_instructions_for_unrecognised_files() {
     fs::write(clone.path("crates/designs/src/lib.rs"), "mod designs;\n").unwrap();
     fs::write(clone.path("src/SUMMARY.md"), "# Summary\n").unwrap();
     fs::write(clone.path("Cargo.toml"), "[workspace]\n").unwrap();
+    fs::write(clone.path(".cargo/config.toml"), "[alias]\n").unwrap();
     let did = clone.learn(&["new-design", "99-some-store"]);
     assert_eq!(did.code, 0, "{}", did.err);
     for line in [
         "pub use some_store_design as some_store;",
         "&some_store::DESIGN",
         "\"exercises/99-some-store\",",
+        "In test-all: \"--exclude=some-store\",",
         "- [99 Some store](designs/99-some-store/README.md)",
         "- [Teaching 99 Some store]",
     ] {

@@ -13,7 +13,8 @@ use xshell::{Shell, cmd};
 
 const DESIGN: &str = "99-example";
 /// The files in which `new-design` registers a design, apart from `Cargo.lock`.
-const REGISTRIES: [&str; 5] = [
+const REGISTRIES: [&str; 6] = [
+    ".cargo/config.toml",
     "Cargo.toml",
     "crates/designs/Cargo.toml",
     "crates/designs/src/lib.rs",
