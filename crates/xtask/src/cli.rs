@@ -1,7 +1,8 @@
 //! The command-line interface. `cargo learn` forwards `verify` here unchanged.
 
 use crate::{ci, mutants, pack};
-use clap::{Args, Parser, Subcommand, value_parser};
+use clap::{Parser, Subcommand};
+use command_args::verify;
 
 /// Maintainers' tools: CI, releases and checks for authors.
 #[derive(Parser)]
@@ -27,13 +28,8 @@ pub(crate) enum Task {
     },
     /// Run the checks that are too slow for every commit
     Nightly(ci::Args),
-    /// Check starters, solutions, misconceptions, alternative solutions, hints and text
-    #[command(after_help = "Examples:
-  cargo xtask verify
-  cargo xtask verify 02 --pools 50
-  cargo xtask verify --shard 2/4
-  cargo xtask verify 02 --accept-starters")]
-    Verify(VerifyArgs),
+    #[command(after_help = verify::examples("cargo xtask"))]
+    Verify(verify::Args),
     /// Compile the labs to WebAssembly
     #[command(
         after_help = "Example:\n  cargo xtask labs --out target/labs --reuse\n  DSR_LABS_DIR=target/labs cargo book"
@@ -85,32 +81,6 @@ pub(crate) enum Task {
         #[arg(long)]
         again: bool,
     },
-}
-
-#[derive(Args)]
-pub(crate) struct VerifyArgs {
-    /// Design number [default: all designs]
-    #[arg(value_name = "NN")]
-    pub(crate) design: Option<String>,
-    /// Number of independent sets of seeds to test solutions and wrong answers on
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    #[arg(value_parser = value_parser!(u64).range(1..=1000))]
-    pub(crate) pools: u64,
-    /// Run only shard I of N, to split the work across machines
-    #[arg(long, value_name = "I/N")]
-    pub(crate) shard: Option<String>,
-    /// Run only the static checks, without compiling
-    #[arg(long)]
-    pub(crate) texts: bool,
-    /// Save the current files in exercises/ as the pristine starters
-    #[arg(long)]
-    pub(crate) accept_starters: bool,
-    /// Record the best results that correct answers achieve, which the checker uses to recognise real trade-offs
-    #[arg(long)]
-    pub(crate) accept_reached: bool,
-    /// Regenerate the table of wrong answers in solutions/*/misconceptions/README.md
-    #[arg(long)]
-    pub(crate) accept_matrix: bool,
 }
 
 #[cfg(test)]

@@ -17,7 +17,7 @@ mod test_all;
 mod verify;
 
 use anyhow::Result;
-use cli::{Cli, Task, VerifyArgs};
+use cli::{Cli, Task};
 use cli_support::term::{self, Term};
 use cli_support::{Outcome, exit, files};
 use std::process::ExitCode;
@@ -75,7 +75,7 @@ fn run() -> Result<Outcome> {
     Ok(Outcome::Done)
 }
 
-fn run_verify(session: &Session, args: VerifyArgs) -> Result<Outcome> {
+fn run_verify(session: &Session, args: command_args::verify::Args) -> Result<Outcome> {
     let design = args
         .design
         .as_deref()

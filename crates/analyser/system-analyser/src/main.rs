@@ -3,94 +3,31 @@
 mod cli;
 
 use anyhow::{Context, Result, anyhow};
-use clap::{Parser, Subcommand, ValueEnum};
+use clap::Parser;
 use cli::progress::Batches;
 use cli::{check::check, import, link, text};
 use cli_support::term::{self, Term, print_document, say};
 use cli_support::{Outcome, files};
-use std::path::{Path, PathBuf};
+use command_args::system::{Args, Command, EXAMPLE_NAMES, Format};
+use std::path::Path;
 use std::process::ExitCode;
 use system_analyser::{Comparison, Depth, DescriptionError, EXAMPLES, Effort, FaultReview, NamedFault, Review, System};
-
-const USAGE_EXAMPLES: &str = "Examples:
-  cargo learn system --new
-  cargo learn system import traces.json
-  cargo learn system
-  cargo learn system today.toml --against proposal.toml
-  cargo learn system --fault db:frozen
-  cargo learn system --format markdown > review.md
-  cargo learn system --quick --check";
 
 #[derive(Parser)]
 #[command(name = "cargo learn", bin_name = "cargo learn")]
 enum Cli {
-    /// Evaluate your own system, described in a file, with the method's seven questions
-    #[command(after_help = USAGE_EXAMPLES)]
     System(Args),
 }
 
-#[derive(Subcommand)]
-enum Command {
-    /// Draft a description from OTLP, Jaeger or Zipkin traces
-    #[command(after_help = import::USAGE_EXAMPLES)]
-    Import(import::Args),
-}
-
-#[derive(clap::Args)]
-#[command(args_conflicts_with_subcommands = true, disable_help_subcommand = true)]
-struct Args {
-    #[command(subcommand)]
-    command: Option<Command>,
-    /// The system description, in TOML
-    #[arg(default_value = "my-system.toml")]
-    file: PathBuf,
-    /// Compare with another description, using the load, SLOs and faults of FILE
-    #[arg(long, value_name = "OTHER")]
-    against: Option<PathBuf>,
-    /// Write an example description to FILE (never overwrites an existing file)
-    #[arg(long, conflicts_with_all = ["against", "assumed", "seed"])]
-    new: bool,
-    /// The example that --new writes (default: checkout)
-    #[arg(long, requires = "new", value_name = "EXAMPLE", value_parser = EXAMPLES.map(|(name, _)| name))]
-    like: Option<String>,
-    /// List the defaults used for omitted keys, without running the simulation
-    #[arg(long, conflicts_with = "against")]
-    assumed: bool,
-    /// The random seed for the simulation
-    #[arg(long, value_name = "N", default_value_t = 1)]
-    seed: u64,
-    /// How to print the results
-    #[arg(long, value_enum, default_value = "text", conflicts_with_all = ["new", "assumed"])]
-    format: Format,
-    /// Skip the best change and the sensitivity analysis, which take most of the time
-    #[arg(long, conflicts_with_all = ["new", "assumed"])]
-    quick: bool,
-    /// Confirm and compare up to three changes, even with --quick
-    #[arg(long, conflicts_with_all = ["new", "assumed", "against", "fault", "link"])]
-    alternatives: bool,
-    /// Run only this fault: a custom one, or an automatic one such as db:frozen (a wrong NAME lists them all)
-    #[arg(long, value_name = "NAME", conflicts_with_all = ["new", "assumed", "against"])]
-    fault: Option<String>,
-    /// Exit with 1 if an SLO is missed or cannot be verified, or the system doesn't recover; with --against, checks OTHER
-    #[arg(long, conflicts_with_all = ["new", "assumed"])]
-    check: bool,
-    /// Print a link that opens the description in the book at URL (default: the book on this machine)
-    #[arg(
-        long,
-        value_name = "URL",
-        num_args = 0..=1,
-        require_equals = true,
-        conflicts_with_all = ["new", "assumed", "against", "seed", "format", "quick", "fault", "check"]
-    )]
-    link: Option<Option<String>>,
-}
-
-#[derive(Clone, Copy, PartialEq, ValueEnum)]
-enum Format {
-    Text,
-    Markdown,
-    Json,
-}
+// `command-args` can't depend on the library, so it repeats the examples' names.
+const _: () = {
+    assert!(EXAMPLES.len() == EXAMPLE_NAMES.len());
+    let mut index = 0;
+    while index < EXAMPLES.len() {
+        assert!(EXAMPLES[index].0.eq_ignore_ascii_case(EXAMPLE_NAMES[index]));
+        index += 1;
+    }
+};
 
 fn main() -> ExitCode {
     let Cli::System(args) = Cli::parse();

@@ -13,6 +13,7 @@ use crate::signature::Signature;
 use crate::submission::Submission;
 use crate::{drill, files, interpreted, notes, scratch};
 use anyhow::{Context, Result, ensure};
+use command_args::grade::SelectionFlags;
 use design_schema::manifest::{Manifest, StepKind};
 use design_schema::scorecard::Claim;
 use designs::Design;
@@ -55,7 +56,7 @@ pub(crate) struct Assignment {
 
 impl Assignment {
     pub(crate) fn load(
-        flags: &selection::Flags,
+        flags: &SelectionFlags,
         compile: bool,
         ignore_attachments: bool,
         time_limit: Duration,
@@ -92,7 +93,7 @@ impl Assignment {
         }
         let mut items = known_items.clone();
         items.retain(|item| names.contains(&item.name));
-        let drills = drill::load(&workspace.root, &flags.drills()?)?;
+        let drills = drill::load(&workspace.root, &selection::drills(flags)?)?;
         items.extend(drill::items(&drills));
         known_items.extend(drill::items(&drills));
         let compiler = compile.then(|| Compiler::prepare(&workspace.root)).transpose()?;

@@ -1,6 +1,6 @@
 //! Decides, once for the whole class, which LMS named the uploads.
 
-use crate::lms::{Lms, Owner, UploadName};
+use crate::lms::{Lms, Naming, Owner, UploadName};
 use crate::sheet::Sheet;
 use crate::upload::Upload;
 use std::collections::BTreeSet;

@@ -1,21 +1,12 @@
 //! Reads the names that each learning management system (LMS) gives to uploads.
 
+pub(crate) use command_args::grade::Lms;
+
 use crate::upload::Upload;
-use std::fmt;
 
 const MONTHS: [&str; 12] = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
 ];
-
-#[derive(Clone, Copy, Debug, PartialEq, clap::ValueEnum)]
-pub(crate) enum Lms {
-    Moodle,
-    Canvas,
-    Blackboard,
-    Brightspace,
-    Gradescope,
-    None,
-}
 
 /// A student or group, as an LMS names them.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -35,17 +26,20 @@ pub(crate) struct UploadName {
     pub(crate) sequence: Option<u64>,
 }
 
-impl fmt::Display for Lms {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Lms::None => f.write_str("plain files"),
-            lms => write!(f, "{lms:?}"),
-        }
+/// How an LMS names uploads.
+pub(crate) trait Naming: Sized {
+    fn parse(self, name: &str) -> Option<UploadName>;
+
+    /// Whom an upload belongs to, if this LMS named it. Only Gradescope lists a group's members.
+    fn owners(self, upload: &Upload) -> Vec<Owner>;
+
+    fn has_named(self, upload: &Upload) -> bool {
+        !self.owners(upload).is_empty()
     }
 }
 
-impl Lms {
-    pub(crate) fn parse(self, name: &str) -> Option<UploadName> {
+impl Naming for Lms {
+    fn parse(self, name: &str) -> Option<UploadName> {
         match self {
             Lms::Moodle => moodle(name),
             Lms::Canvas => canvas(name),
@@ -55,16 +49,11 @@ impl Lms {
         }
     }
 
-    /// Whom an upload belongs to, if this LMS named it. Only Gradescope lists a group's members.
-    pub(crate) fn owners(self, upload: &Upload) -> Vec<Owner> {
+    fn owners(self, upload: &Upload) -> Vec<Owner> {
         match self {
             Lms::Gradescope => upload.submitters.clone(),
             _ => Vec::from_iter(self.parse(&upload.name).map(|name| name.owner)),
         }
-    }
-
-    pub(crate) fn has_named(self, upload: &Upload) -> bool {
-        !self.owners(upload).is_empty()
     }
 }
 

@@ -38,6 +38,7 @@ use cache::{Cache, Key};
 use clap::Parser;
 use cli_support::text::{plural, visible};
 use cli_support::{Outcome, term};
+use command_args::grade::Args;
 use grade::Grade;
 use layout::Layout;
 use lms::Lms;
@@ -45,71 +46,19 @@ use output::Output;
 use roster::{Roster, Student};
 use sheet::{Filled, Filling, Sheet};
 use std::collections::BTreeMap;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::ExitCode;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::mpsc;
-use std::time::Duration;
 use std::{env, thread};
 use upload::{Contents, Upload};
 
 #[derive(Parser)]
 #[command(bin_name = "cargo learn")]
 enum Command {
-    /// Grade a class's submissions, and write a gradebook, feedback pages and a class summary
-    #[command(after_help = "Examples:
-  cargo learn grade submissions.zip --designs 01 --designs 02
-  cargo learn grade submissions.zip --steps 04/predict,04/operate,04/operate/claim
-  cargo learn grade submissions.zip --designs 04 --drills 01
-  cargo learn grade submissions.zip --designs 01 --sheet gradebook.csv --column \"Homework 1\"
-
-Exit code: 0 if every submission was fully graded, 1 if some were not, or could not be entered in the sheet, \
-2 if none could be graded. Earlier results are then unchanged.")]
     Grade(Args),
     #[command(hide = true)]
     Interpret(interpreted::Args),
-}
-
-#[derive(clap::Args)]
-struct Args {
-    /// The zip of all submissions from your LMS, a folder of submissions, or single exports and clones
-    #[arg(required = true)]
-    submissions: Vec<PathBuf>,
-    #[command(flatten)]
-    selection: selection::Flags,
-    /// Moodle's grading worksheet or Canvas's exported gradebook. The results include the file to upload
-    #[arg(long, value_name = "CSV")]
-    sheet: Option<PathBuf>,
-    /// The assignment's title or number in Canvas's gradebook, if that has several
-    #[arg(long, requires = "sheet", value_name = "TITLE")]
-    column: Option<String>,
-    /// Replace the grades in the sheet that differ from this run's, such as those that you entered by hand
-    #[arg(long, requires = "sheet")]
-    replace_grades: bool,
-    /// The system that named the files. With none, each export gets its own row [default: detected]
-    #[arg(long, ignore_case = true)]
-    lms: Option<Lms>,
-    /// The folder for the results, which replace those of an earlier run
-    #[arg(long, default_value = "grades", value_name = "FOLDER")]
-    out: PathBuf,
-    /// Compile the answers that the interpreter cannot judge. This runs students' code unprotected
-    #[arg(long)]
-    compile: bool,
-    /// Don't withhold a grade for a PDF, picture or document that may show an answer. The summary lists those to check
-    #[arg(long)]
-    ignore_attachments: bool,
-    /// How long one student's work may take. Their remaining steps are then not graded
-    #[arg(long, default_value = "10m", value_name = "DURATION", value_parser = humantime::parse_duration)]
-    time_limit: Duration,
-    /// Don't reuse verdicts from earlier runs, or save any for later ones
-    #[arg(long)]
-    no_cache: bool,
-    /// Also write each student's verdicts as JUnit XML
-    #[arg(long)]
-    junit: bool,
-    /// What the paths are relative to. The grading scripts start cargo in their own clone, wherever they are run.
-    #[arg(long, hide = true, default_value = ".")]
-    directory: PathBuf,
 }
 
 fn main() -> ExitCode {
@@ -208,7 +157,7 @@ fn read_class<'a>(args: &Args, assignment: &Assignment, sheet: Option<&'a Sheet>
     paths.sort();
     paths.dedup();
     // Grading without that entry would give a wrong total.
-    if args.selection.may_have_lost_an_entry()
+    if selection::may_have_lost_an_entry(&args.selection)
         && let Some(missing) = paths.iter().find(|path| !path.exists())
     {
         bail!(

@@ -1,7 +1,7 @@
 //! Works out who submitted which files. Only an LMS's names can show that two exports belong to one student.
 
 use crate::layout::{self, Layout};
-use crate::lms::{Lms, Owner};
+use crate::lms::{Lms, Naming, Owner};
 use crate::submission::{Ownership, Submission};
 use crate::upload::{Contents, Upload};
 use std::collections::{BTreeMap, BTreeSet};

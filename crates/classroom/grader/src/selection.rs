@@ -1,6 +1,7 @@
 //! The designs, steps and drills that the command line puts in the assignment.
 
 use anyhow::{Result, bail, ensure};
+use command_args::grade::SelectionFlags;
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 use std::ffi::OsString;
@@ -13,34 +14,14 @@ const LIST_FLAGS: [&str; 3] = ["--designs", "--steps", "--drills"];
 const OTHER_WAYS_TO_OPT_IN: &str =
     "`cargo learn grade --designs` and the Grade workflow's `designs` input take the same list.";
 
-#[derive(clap::Args)]
-pub(crate) struct Flags {
-    /// Whole designs in the assignment, such as 01,04 [default: DSR_DESIGNS, or 01 to 17]
-    #[arg(long, value_delimiter = ',')]
-    designs: Vec<String>,
-    /// Single steps and claims in the assignment, such as 04/predict,04/operate,04/operate/claim. The worksheet is
-    /// the predict step
-    #[arg(long, value_delimiter = ',')]
-    steps: Vec<String>,
-    /// Drills in the assignment, such as 01,03. Without --designs or --steps, no design is graded
-    #[arg(long, value_delimiter = ',')]
-    drills: Vec<String>,
+pub(crate) fn drills(flags: &SelectionFlags) -> Result<Vec<&str>> {
+    entries(&flags.drills, "drills", "01,03")
 }
 
-impl Flags {
-    pub(crate) fn drills(&self) -> Result<Vec<&str>> {
-        entries(&self.drills, "drills", "01,03")
-    }
-
-    /// Whether a mistyped entry, or one without its comma, may have been taken for a submission.
-    pub(crate) fn may_have_lost_an_entry(&self) -> bool {
-        let has_stray_comma = self
-            .designs
-            .iter()
-            .chain(&self.drills)
-            .any(|name| name.trim().is_empty());
-        has_stray_comma || !self.steps.is_empty()
-    }
+/// Whether a mistyped entry, or one without its comma, may have been taken for a submission.
+pub(crate) fn may_have_lost_an_entry(flags: &SelectionFlags) -> bool {
+    let mut names = flags.designs.iter().chain(&flags.drills);
+    names.any(|name| name.trim().is_empty()) || !flags.steps.is_empty()
 }
 
 /// A list's entries, without the empty one that a stray comma leaves.
@@ -67,7 +48,7 @@ pub(crate) struct Selection {
 }
 
 impl Selection {
-    pub(crate) fn new(root: &Path, flags: &Flags) -> Result<Selection> {
+    pub(crate) fn new(root: &Path, flags: &SelectionFlags) -> Result<Selection> {
         if flags.designs.is_empty() && flags.steps.is_empty() && flags.drills.is_empty() {
             return Selection::by_default(root);
         }

@@ -4,7 +4,7 @@ use crate::attachment::Attachment;
 use crate::candidate::Candidate;
 use crate::export::{Export, MAX_TOTAL_BYTES};
 use crate::grade::Item;
-use crate::lms::Lms;
+use crate::lms::{Lms, Naming};
 use crate::placement::Fit;
 use crate::upload::{Contents, Upload};
 use anyhow::{Result, bail, ensure};

@@ -4,7 +4,7 @@ use crate::assignment::Assignment;
 use crate::deadline::Deadline;
 use crate::entry::Entry;
 use crate::export::{self, Export};
-use crate::lms::{Lms, Owner};
+use crate::lms::{Lms, Naming, Owner};
 use crate::placement::LooseAnswer;
 use crate::{backup, files, gradescope, text};
 use anyhow::{Context, Result, ensure};

@@ -12,6 +12,8 @@ use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, Parser};
 use cli_support::Outcome;
 use cli_support::suggest::closest;
+use std::env;
+use std::ffi::OsString;
 use workbook::delegate;
 use workbook::steps::{StepId, Target};
 
@@ -30,9 +32,9 @@ pub(crate) fn run() -> Result<Outcome> {
     };
     match command {
         // Delegated commands need no session, so `verify` can diagnose a manifest that does not load.
-        Command::System(args) => delegate::system_analyser(&args.arguments),
-        Command::Grade(args) => delegate::grader(&args.arguments),
-        Command::Verify(args) => delegate::verify(&args.arguments),
+        Command::System(_) => delegate::system_analyser(&forwarded()),
+        Command::Grade(_) => delegate::grader(&forwarded()),
+        Command::Verify(_) => delegate::verify(&forwarded()),
         Command::List { target, format, out } => {
             let session = session?;
             let design = resolve(&session, target)?.map(Target::design);
@@ -82,6 +84,12 @@ pub(crate) fn run() -> Result<Outcome> {
         Command::Export { file } => export::export(&session?, &file),
         Command::Doctor { branch } => doctor::doctor(&session?, branch.as_deref()),
     }
+}
+
+/// The arguments after the subcommand's name, as typed. Only flags without values can precede that name.
+fn forwarded() -> Vec<OsString> {
+    let is_flag = |argument: &OsString| argument.as_encoded_bytes().starts_with(b"-");
+    env::args_os().skip(1).skip_while(is_flag).skip(1).collect()
 }
 
 fn resolve(session: &Session, name: Option<String>) -> Result<Option<Target>> {

@@ -4,6 +4,7 @@ use super::progress;
 use anyhow::{Context, Result, ensure};
 use cli_support::term::{Term, Tone, say};
 use cli_support::{Outcome, files};
+use command_args::system::ImportArgs;
 use indicatif::ProgressBar;
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
@@ -22,22 +23,7 @@ const MAX_FOLDER_DEPTH: usize = 8;
 const MAX_FOLDER_ENTRIES: usize = 100_000;
 const EXTENSIONS: [&str; 3] = ["json", "jsonl", "ndjson"];
 
-pub(crate) const USAGE_EXAMPLES: &str = "Examples:
-  cargo learn system import traces.json
-  cargo learn system import traces/ --output shop.toml";
-
-#[derive(clap::Args)]
-pub(crate) struct Args {
-    /// Traces in OTLP JSON or JSON Lines, Jaeger JSON or Zipkin v2 JSON, or a log from Java's logging-otlp exporter, up
-    /// to 200 MB in total. A folder stands for the .json, .jsonl and .ndjson files in it and its subfolders
-    #[arg(required = true, value_name = "FILE")]
-    files: Vec<PathBuf>,
-    /// Where to write the draft; never overwrites a file (default: imported.toml, or imported-2.toml and so on)
-    #[arg(long, short, value_name = "DRAFT")]
-    output: Option<PathBuf>,
-}
-
-pub(crate) fn run(args: &Args, term: &Term) -> Result<Outcome> {
+pub(crate) fn run(args: &ImportArgs, term: &Term) -> Result<Outcome> {
     if let Some(output) = &args.output {
         ensure!(
             !output.exists(),

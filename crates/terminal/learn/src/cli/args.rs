@@ -1,8 +1,8 @@
 //! The command-line grammar. Doc comments here become the `--help` text.
 
 use crate::{board, check, claim, customers, drill, lab, list, reading, replay, report};
-use clap::{Args, Parser, Subcommand};
-use std::ffi::OsString;
+use clap::{Parser, Subcommand};
+use command_args::{grade, system, verify};
 use std::path::PathBuf;
 
 const AFTER_HELP: &str = "\
@@ -258,40 +258,11 @@ If the input is redirected, each key also needs Enter, and saving a complete wor
         branch: Option<String>,
     },
 
-    /// Evaluate your own system, described in a file, with the method's seven questions
-    #[command(
-        disable_help_flag = true,
-        after_help = "Examples:
-  cargo learn system --new
-  cargo learn system --help"
-    )]
-    System(Forwarded),
-
-    /// For instructors: grade a class's submissions, and write a gradebook and feedback
-    #[command(
-        disable_help_flag = true,
-        after_help = "Examples:
-  cargo learn grade submissions.zip --designs 01 --designs 02
-  cargo learn grade submissions.zip --steps 04/predict,04/operate
-  cargo learn grade --help"
-    )]
-    Grade(Forwarded),
-
-    /// For authors: verify starters, solutions, misconceptions, alternative solutions, hints and text
-    #[command(
-        disable_help_flag = true,
-        after_help = "Examples:
-  cargo learn verify 02
-  cargo learn verify --help"
-    )]
-    Verify(Forwarded),
-}
-
-/// Arguments that another binary parses, including `--help`.
-#[derive(Debug, Args)]
-pub(super) struct Forwarded {
-    #[arg(hide = true, trailing_var_arg = true, allow_hyphen_values = true)]
-    pub(super) arguments: Vec<OsString>,
+    // Other programs run these three, and `command-args` has their help.
+    System(system::Args),
+    Grade(grade::Args),
+    #[command(after_help = verify::examples("cargo learn"))]
+    Verify(verify::Args),
 }
 
 #[cfg(test)]
