@@ -12,7 +12,7 @@ use std::process::{Command, Stdio};
 use std::time::Duration;
 use std::{env, mem, thread};
 use workbook::build::link_flags;
-use workbook::runner;
+use workbook::step_run::StepTests;
 use workbook::steps::Entry;
 use workbook::verdict::{self, Finding};
 
@@ -76,12 +76,22 @@ impl Compiler {
             return Ok(StepResult::new(State::DoesNotCompile, errors));
         }
         let program = folder.join(&test).with_extension(env::consts::EXE_EXTENSION);
-        let ran = runner::run_without_diagnosis(&program, folder, &[], &|| deadline.has_passed())?;
-        ensure!(!ran.stopped, OutOfTime);
-        Ok(match verdict::find(&ran, &entry.folder, &test, &tests) {
-            Finding::Passes { .. } => StepResult::of_pass(&ran.verdicts),
+        let names = verdict::tests_in_order(&tests);
+        let tests = StepTests {
+            design: entry.folder.clone(),
+            step: test,
+            folder: folder.into(),
+            names,
+            skipped: Vec::new(),
+        };
+        let finished = tests
+            .run(&program)
+            .finish(&|| deadline.has_passed())?
+            .ok_or(OutOfTime)?;
+        Ok(match finished.finding {
+            Finding::Passes { .. } => StepResult::of_pass(&finished.verdicts),
             // The system kills a process when the machine runs out of memory, whoever used it up.
-            _ if ran.abnormal.is_some_and(|how| how.contains("signal 9 ")) => {
+            _ if finished.abnormal_exits.iter().any(|how| how.contains("signal 9 ")) => {
                 StepResult::stopped("killed by the system")
             }
             Finding::Fails(mut failure) => {

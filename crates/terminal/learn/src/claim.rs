@@ -242,7 +242,7 @@ impl<'a> Stage<'a> {
         let Some(program) = self.compile(stop)? else {
             return Ok(None);
         };
-        let passed = Suite::read(session, at)?.run(program.path(), stop)?.passed;
+        let passed = Suite::read(session, at)?.passes(program.path(), stop)?;
         if stop() {
             return Ok(None);
         }

@@ -14,6 +14,7 @@ pub mod progress;
 pub mod replay;
 pub mod runner;
 pub mod simulator;
+pub mod step_run;
 pub mod steps;
 pub mod task;
 pub mod typed_path;

@@ -1,21 +1,19 @@
 //! Runs a step's test executable with limits on its running time and output.
 
+mod pool;
 mod printed;
+mod process;
+mod time_limit;
 
+pub(crate) use pool::Pool;
 pub use printed::{Printed, printed_by};
 
 use anyhow::{Context, Result};
 use judge::Report;
-use judge::report::SKIP_DIAGNOSIS;
-use judge::watchdog::Watchdog;
 use std::env;
 use std::ffi::OsString;
-use std::io::{ErrorKind, Read};
 use std::path::Path;
-use std::process::{Child, Command, ExitStatus, Stdio};
-use std::sync::Arc;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::thread::{self, JoinHandle};
+use std::process::{Child, Command, Stdio};
 use std::time::Duration;
 use tempfile::TempDir;
 
@@ -25,8 +23,10 @@ pub const TIMEOUT: Duration = Duration::from_secs(20);
 pub const DIAGNOSIS_TIMEOUT: Duration = Duration::from_secs(120);
 /// How much the tests may print before they are killed.
 pub const MAX_OUTPUT_BYTES: usize = 64_000_000;
-/// How much is retained from each end of an output stream.
+/// How much is retained from each end of an output stream. The processes of one step share it.
 pub(crate) const RETAINED_BYTES: usize = 1 << 20;
+/// Names the folder in which tests write their verdicts.
+const VERDICTS: &str = "DSR_VERDICTS";
 /// How often to look at a running test.
 const POLL_INTERVAL: Duration = Duration::from_millis(3);
 
@@ -56,24 +56,9 @@ pub fn cargo() -> OsString {
         .unwrap_or_else(|| "cargo".into())
 }
 
-/// Runs the tests that `arguments` select, only as far as pass or fail. [`crate::verdict::diagnose`] completes a failure.
-pub fn run_without_diagnosis(
-    program: &Path,
-    folder: &Path,
-    arguments: &[&str],
-    stop: &dyn Fn() -> bool,
-) -> Result<Ran> {
-    run(
-        program,
-        folder,
-        arguments,
-        &[(SKIP_DIAGNOSIS, "1".into())],
-        TIMEOUT,
-        stop,
-    )
-}
-
-/// Runs a test executable with `settings` added to its environment. Time spent waiting for a CPU extends `timeout`.
+/// Runs a test executable once, with `settings` added to its environment. Time spent waiting for a CPU extends `timeout`.
+///
+/// To judge a whole step, use [`crate::step_run`].
 pub fn run(
     program: &Path,
     folder: &Path,
@@ -82,46 +67,9 @@ pub fn run(
     timeout: Duration,
     stop: &dyn Fn() -> bool,
 ) -> Result<Ran> {
-    let verdicts = verdict_folder()?;
-    let mut child = test_command(program, folder, arguments, verdicts.path())
-        .envs(settings.iter().map(|(k, v)| (k, v)))
-        .stdout(Stdio::piped())
-        .stderr(Stdio::piped())
-        .spawn()
-        .with_context(|| format!("cannot start {}", program.display()))?;
-    let printed = Arc::new(AtomicUsize::new(0));
-    let readers = [
-        drain(child.stdout.take().expect("piped"), Arc::clone(&printed)),
-        drain(child.stderr.take().expect("piped"), Arc::clone(&printed)),
-    ];
-    let watchdog = Watchdog::for_process(child.id(), timeout);
-    let mut ran = Ran::default();
-    let status = loop {
-        if let Some(status) = child.try_wait()? {
-            break Some(status);
-        }
-        ran.timed_out = watchdog.has_expired() || printed.load(Ordering::Relaxed) > MAX_OUTPUT_BYTES;
-        ran.stopped = !ran.timed_out && stop();
-        if ran.timed_out || ran.stopped {
-            kill(&mut child);
-            break None;
-        }
-        thread::sleep(POLL_INTERVAL);
-    };
-    ran.output = readers
-        .into_iter()
-        .filter_map(|r| r.join().ok())
-        .collect::<Vec<_>>()
-        .join("\n");
-    ran.printed = printed.load(Ordering::Relaxed);
-    ran.verdicts = read_verdicts(verdicts.path());
-    // An answer can call `exit(0)`, so the exit code alone proves nothing.
-    let summary = summary(&ran.output);
-    // Use the summary, because an answer's output can split the per-test lines.
-    let all_pass = summary.is_some_and(|l| l.starts_with("test result: ok") && !l.contains(" 0 passed"));
-    ran.passed = status.is_some_and(|s| s.success()) && all_pass;
-    ran.abnormal = status.filter(|_| summary.is_none()).map(describe_exit);
-    Ok(ran)
+    let mut pool = Pool::new(vec![test_command(program, folder, arguments, settings)], timeout);
+    pool.wait_for_all(stop)?;
+    Ok(pool.into_results().remove(0))
 }
 
 fn verdict_folder() -> Result<TempDir> {
@@ -129,14 +77,14 @@ fn verdict_folder() -> Result<TempDir> {
         .with_context(|| cli_support::files::temporary_advice("cannot create a folder for the verdict"))
 }
 
-fn test_command(program: &Path, folder: &Path, arguments: &[&str], verdicts: &Path) -> Command {
+pub(crate) fn test_command(program: &Path, folder: &Path, arguments: &[&str], settings: &[(&str, String)]) -> Command {
     let mut command = Command::new(program);
     command
         .args(arguments)
         .args(["--color", "never"])
         // The test harness would otherwise buffer everything an answer prints, without limit.
         .env("RUST_TEST_NOCAPTURE", "1")
-        .env("DSR_VERDICTS", verdicts)
+        .envs(settings.iter().cloned())
         .current_dir(folder)
         .stdin(Stdio::null());
     command
@@ -149,67 +97,10 @@ pub(crate) fn summary(output: &str) -> Option<&str> {
         .rfind(|line| line.starts_with("test result: ok") || line.starts_with("test result: FAILED"))
 }
 
-fn describe_exit(status: ExitStatus) -> String {
-    #[cfg(unix)]
-    {
-        use std::os::unix::process::ExitStatusExt;
-        if let Some(signal) = status.signal() {
-            let name = match signal {
-                6 => " (aborted, possibly by a stack overflow)",
-                9 => " (killed, possibly because it ran out of memory)",
-                11 => " (segmentation fault, possibly from a stack overflow)",
-                _ => "",
-            };
-            return format!("was terminated by signal {signal}{name}");
-        }
-    }
-    format!("ended early with {status}")
-}
-
 pub(crate) fn kill(child: &mut Child) {
     // The process may already have exited.
     let _ = child.kill();
     let _ = child.wait();
-}
-
-/// Reads a pipe until it closes, counting its bytes and retaining only the start and the end.
-fn drain(mut pipe: impl Read + Send + 'static, printed: Arc<AtomicUsize>) -> JoinHandle<String> {
-    let drop_middle = |bytes: &mut Vec<u8>, above: usize| {
-        if bytes.len() > above {
-            bytes.drain(RETAINED_BYTES..bytes.len() - RETAINED_BYTES);
-        }
-    };
-    thread::spawn(move || {
-        let (mut retained, mut buffer) = (Vec::new(), vec![0; 1 << 16]);
-        loop {
-            match pipe.read(&mut buffer) {
-                Ok(count @ 1..) => {
-                    printed.fetch_add(count, Ordering::Relaxed);
-                    retained.extend_from_slice(&buffer[..count]);
-                    drop_middle(&mut retained, 4 * RETAINED_BYTES);
-                }
-                Err(error) if error.kind() == ErrorKind::Interrupted => {}
-                Ok(0) | Err(_) => break,
-            }
-        }
-        drop_middle(&mut retained, 2 * RETAINED_BYTES);
-        String::from_utf8_lossy(&retained).into_owned()
-    })
-}
-
-fn read_verdicts(folder: &Path) -> Vec<Report> {
-    let mut files: Vec<_> = std::fs::read_dir(folder)
-        .into_iter()
-        .flatten()
-        .flatten()
-        .map(|e| e.path())
-        .collect();
-    files.sort();
-    // Skip verdicts that were truncated when the process was killed.
-    files
-        .iter()
-        .filter_map(|f| serde_json::from_slice(&std::fs::read(f).ok()?).ok())
-        .collect()
 }
 
 #[cfg(all(test, unix))]

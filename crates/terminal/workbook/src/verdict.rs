@@ -1,18 +1,18 @@
-//! Picks the test failure to report from a step's run, and renders its verdict.
+//! Picks the test failure to report from a run, and completes its verdict.
+
+mod text;
+
+pub use text::{PassCount, diagnosis, example, explanation, headline, miss, objectives, render, replay};
 
 use crate::runner::{self, Ran};
 use anyhow::Result;
-use cli_support::term::{Term, Tone, display_width};
-use cli_support::text::visible;
-use judge::example::{Example, Line, RECORD_EXAMPLE};
+use judge::example::RECORD_EXAMPLE;
 use judge::{Kind, Report, Verdict};
 use std::collections::BTreeSet;
 use std::path::Path;
 
-/// Width of the label column, including padding.
-const INDENT: usize = 26;
-/// Minimum width for text beside its label. With less, the text goes below.
-const MIN_TEXT_WIDTH: usize = 40;
+/// Stands for a failing test that the test file doesn't name, such as one from a macro.
+pub(crate) const UNKNOWN_TEST: &str = "the tests";
 
 /// The result of running a step's tests.
 #[derive(Debug, PartialEq)]
@@ -64,44 +64,75 @@ pub fn warnings(reports: &[Report]) -> Vec<String> {
 /// Like [`find`], for a run of the named tests.
 pub fn find_among(ran: &Ran, design: &str, step: &str, tests: &[String]) -> Finding {
     if ran.passed {
-        let observed = ran
-            .verdicts
-            .iter()
-            .map(|v| v.observed.clone())
-            .filter(|o| !o.is_empty());
-        let observed = observed.chain(warnings(&ran.verdicts));
-        let tests = passed_count(&ran.output).unwrap_or_else(|| results(&ran.output).len());
-        return Finding::Passes { tests, observed: observed.collect() };
+        return Finding::Passes { tests: count_passes(ran, tests), observed: observations(&ran.verdicts) };
     }
-    let results = results(&ran.output);
-    let ended_well = |t: &String| {
-        results.iter().any(|(name, ok)| name == t && *ok) || ran.verdicts.iter().any(|v| v.test == *t && v.passed)
-    };
-    let passing = passed_count(&ran.output).unwrap_or_else(|| tests.iter().filter(|t| ended_well(t)).count());
+    let outcomes = Outcomes::of(ran);
     // Prefer a test that failed to one that did not finish.
-    let failed = |t: &&String| {
-        results.iter().any(|(name, ok)| name == *t && !ok) || ran.verdicts.iter().any(|v| v.test == **t && !v.passed)
-    };
-    let first = tests
-        .iter()
-        .find(failed)
-        .or_else(|| tests.iter().find(|t| !ended_well(t)));
-    let test = first.cloned().unwrap_or_else(|| "the tests".into());
-    let block = block_of(&ran.output, &test);
+    let failed = tests.iter().find(|test| outcomes.has_failed(test));
+    let test = failed.or_else(|| tests.iter().find(|test| !outcomes.has_passed(test)));
+    let failure = failure_in(ran, design, step, test.map_or(UNKNOWN_TEST, String::as_str));
+    Finding::Fails(Box::new(Failure {
+        passing: count_passes(ran, tests),
+        tests: tests.len(),
+        ..failure
+    }))
+}
+
+/// The lines to show with a pass.
+pub(crate) fn observations(reports: &[Report]) -> Vec<String> {
+    let observed = reports.iter().map(|report| report.observed.clone());
+    observed
+        .filter(|line| !line.is_empty())
+        .chain(warnings(reports))
+        .collect()
+}
+
+/// What a run says about each test, in the harness's lines or in its verdicts.
+pub(crate) struct Outcomes(Vec<(String, bool)>);
+
+impl Outcomes {
+    pub(crate) fn of(ran: &Ran) -> Outcomes {
+        let judged = ran.verdicts.iter().map(|report| (report.test.clone(), report.passed));
+        Outcomes(results(&ran.output).into_iter().chain(judged).collect())
+    }
+
+    pub(crate) fn has_passed(&self, test: &str) -> bool {
+        self.0.iter().any(|(name, passed)| name == test && *passed)
+    }
+
+    pub(crate) fn has_failed(&self, test: &str) -> bool {
+        self.0.iter().any(|(name, passed)| name == test && !passed)
+    }
+}
+
+/// How many tests passed. If the run was cut short, only those among `tests` count.
+pub(crate) fn count_passes(ran: &Ran, tests: &[String]) -> usize {
+    passed_count(&ran.output).unwrap_or_else(|| {
+        if ran.passed {
+            return results(&ran.output).len();
+        }
+        let outcomes = Outcomes::of(ran);
+        tests.iter().filter(|test| outcomes.has_passed(test)).count()
+    })
+}
+
+/// Why `test` did not pass in this run, as if it were the step's only test.
+pub(crate) fn failure_in(ran: &Ran, design: &str, step: &str, test: &str) -> Failure {
+    let block = block_of(&ran.output, test);
     let mut report = match ran.verdicts.iter().find(|v| v.test == test && !v.passed) {
         Some(v) => v.clone(),
-        None => fallback_verdict(ran, design, step, &test, block).into(),
+        None => fallback_verdict(ran, design, step, test, block).into(),
     };
     if report.kind == Kind::Timeout && ran.printed > runner::RETAINED_BYTES {
         report.verdict.ask =
             "is there a `println!` or `dbg!` in a loop, or in a function that is called for every request?".into();
     }
-    Finding::Fails(Box::new(Failure {
+    Failure {
         place: panic_with_message(&ran.output, &report, step).or_else(|| panic_location(block, step)),
         verdict: report,
-        passing,
-        tests: tests.len(),
-    }))
+        passing: 0,
+        tests: 1,
+    }
 }
 
 /// Reruns the failed test to find the cause, if that was skipped. The verdict is kept if the search does not finish.
@@ -149,7 +180,7 @@ fn rerun(
 }
 
 /// The number of passing tests according to the summary.
-fn passed_count(output: &str) -> Option<usize> {
+pub(crate) fn passed_count(output: &str) -> Option<usize> {
     let (before, _) = runner::summary(output)?.split_once(" passed")?;
     before.rsplit(' ').next()?.parse().ok()
 }
@@ -252,127 +283,6 @@ fn fallback_verdict(ran: &Ran, design: &str, step: &str, test: &str, block: &str
     };
     v.ask = "which input makes your code crash here?".into();
     v
-}
-
-/// Renders a failure with the step's name and what to do next.
-pub fn render(term: &Term, short: &str, failure: &Failure) -> String {
-    headline(term, short, failure) + &explanation(term, failure)
-}
-
-/// The line that names the failed test, followed by a blank line.
-pub fn headline(term: &Term, short: &str, failure: &Failure) -> String {
-    let v = &failure.verdict;
-    let mut out = String::new();
-    let mark = if v.kind == Kind::Uncommitted {
-        "○".to_owned()
-    } else {
-        term.tone(Tone::Bad, "✗")
-    };
-    let head = format!("{mark} {}  ", term.tone(Tone::Strong, short));
-    out += term.hang(&head, 4, &v.title()).trim_end();
-    if failure.tests > 1 {
-        let count = format!("({} of {} tests pass)", failure.passing, failure.tests);
-        let gap = if term.fits(display_width(&out) + 3 + count.len()) {
-            "   "
-        } else {
-            "\n    "
-        };
-        out += gap;
-        out += &term.tone(Tone::Faint, &count);
-    }
-    out + "\n\n"
-}
-
-/// The [`diagnosis`] and the [`replay`] command, followed by the failing test's [`objectives`].
-pub fn explanation(term: &Term, failure: &Failure) -> String {
-    diagnosis(term, failure) + &replay(term, failure) + &objectives(term, failure)
-}
-
-/// What was observed, its likely cause and what to do next.
-pub fn diagnosis(term: &Term, failure: &Failure) -> String {
-    let v = &failure.verdict;
-    let mut out = String::new();
-    let [lines @ .., _replay] = v.lines();
-    for (head, text) in lines {
-        out += &line_of(term, head, text);
-    }
-    if let (Kind::Crash | Kind::Timeout, Some(place)) = (v.kind, &failure.place) {
-        out += &line_of(term, "where", place);
-    }
-    out
-}
-
-/// The [`diagnosis`] of a worksheet's unexplained miss, without the column of labels, so that it fits a small window.
-pub fn miss(term: &Term, failure: &Failure) -> String {
-    let v = &failure.verdict;
-    // Each option is a key, with its text indented on the next line.
-    let options = v.instead.replace("\n    ", ": ");
-    let line = |line: &str| {
-        let line = visible(line, line.len());
-        match line.strip_prefix("  ").and_then(|option| option.split_once(": ")) {
-            Some((key, text)) => term.hang(&format!("  {}: ", term.tone(Tone::Strong, key)), 4, text),
-            None => term.hang("", 2, &line),
-        }
-    };
-    let [observed, options] = [&v.observed, &options].map(|text| text.lines().map(line).collect::<String>());
-    let [_, explained, _, ask, _] = v.lines().map(|(head, text)| line_of(term, head, text));
-    format!("{observed}\n{options}\n{explained}{ask}")
-}
-
-/// The command that replays the failure, if there is one.
-pub fn replay(term: &Term, failure: &Failure) -> String {
-    let [.., (head, command)] = failure.verdict.lines();
-    line_of(term, head, command)
-}
-
-/// Each objective of the failing test with its uncertainty, after a blank line. Empty if none was measured.
-pub fn objectives(term: &Term, failure: &Failure) -> String {
-    match failure.verdict.objective_list().as_str() {
-        "" => String::new(),
-        list => format!("\n{}", line_of(term, "objectives", list)),
-    }
-}
-
-/// One real case of the failure, after a blank line.
-pub fn example(term: &Term, example: &Example) -> String {
-    let mut out = format!("\n{}\n", line_of(term, "example", &example.heading()));
-    for (margin, line) in example.lines_with_tables() {
-        let head = format!("    {margin}");
-        out += &match line {
-            Line::Text(text) => term.hang(&head, display_width(&head), text),
-            Line::TableRow(row) if term.fits(display_width(&head) + display_width(&row)) => format!("{head}{row}\n"),
-            // Wrapping would mix up the columns, so a narrow terminal loses the margin instead.
-            Line::TableRow(row) => format!("{row}\n"),
-        };
-    }
-    out
-}
-
-/// Formats a label and its text side by side, or stacked on a narrow terminal.
-fn line_of(term: &Term, head: &str, text: &str) -> String {
-    let faint = term.tone(Tone::Faint, head);
-    let below = !term.fits(INDENT + MIN_TEXT_WIDTH);
-    let mut out = String::new();
-    for (i, part) in text.lines().enumerate() {
-        // A verdict can quote the answer's panic message.
-        let part = &visible(part, part.len());
-        let mut head = if i == 0 { format!("  {faint}") } else { String::new() };
-        // List items keep their indentation when wrapped.
-        let own = part.len() - part.trim_start_matches(' ').len();
-        let mut indent = INDENT + own;
-        if below {
-            if i == 0 {
-                out += &format!("{head}\n");
-            }
-            (head, indent) = (String::new(), 4 + own);
-        }
-        out += &if part.starts_with("cargo ") {
-            term.command(&head, indent, part)
-        } else {
-            term.hang(&head, indent, part)
-        };
-    }
-    out
 }
 
 #[cfg(test)]

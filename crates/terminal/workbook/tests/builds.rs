@@ -9,7 +9,6 @@ use std::time::{Duration, SystemTime};
 use tempfile::TempDir;
 use workbook::build::{Build, Message, Output};
 use workbook::runner::{self, Ran};
-use workbook::verdict::{self, Finding};
 
 const ARGUMENTS: &[&str] = &[
     "test",
@@ -130,13 +129,6 @@ impl Fixture {
     fn recompiles_tool(&self) -> bool {
         let messages = self.plain_cargo_with(&["build", "--message-format=json", "--manifest-path=tool/Cargo.toml"]);
         !messages.iter().find(|m| m.executable.is_some()).unwrap().fresh
-    }
-
-    fn finding(&self, tests: &str) -> Finding {
-        self.write(TEST, tests);
-        let ran = run(&self.build());
-        assert!(ran.output.len() < 5 << 20);
-        verdict::find(&ran, "01-x", "step", tests)
     }
 }
 
@@ -377,34 +369,4 @@ fn nested_optional_packages_are_tracked_separately() {
         assert_eq!(compiled(&a), [""; 0]);
     }
     assert_eq!(printed(&build("b")), "edited");
-}
-
-#[test]
-fn printing_in_an_endless_loop_gets_a_verdict() {
-    let tests = r#"#[test] fn prints() { let line = "x".repeat(9999); loop { println!("{line}") } }"#;
-    let Finding::Fails(failure) = Fixture::new().finding(tests) else {
-        panic!("it passed")
-    };
-    assert_eq!(
-        failure.verdict.observed,
-        "your code printed more than 64 MB and was stopped"
-    );
-}
-
-#[test]
-fn debug_output_does_not_change_a_verdict() {
-    let fixture = Fixture::new();
-    let noisy = r#"#[test] fn a() { print!("\ntest result: mine\n{}", "x".repeat(5 << 20)) }
-        #[test] fn b() { print!("no newline") }
-    "#;
-    assert_eq!(fixture.finding(noisy), Finding::Passes { tests: 2, observed: vec![] });
-    let failing = r#"#[test] fn z() { print!("x"); panic!("first") }
-        #[test] fn c() { panic!("second") }"#;
-    let Finding::Fails(failure) = fixture.finding(&format!("{noisy}{failing}")) else {
-        panic!("it passed")
-    };
-    assert_eq!(
-        (failure.passing, &*failure.verdict.observed),
-        (2, "your code panicked: first")
-    );
 }

@@ -4,9 +4,11 @@
 //! any. That file, and the others that control or record it, are in the folder that `FAKE` names.
 
 mod cargo;
+mod harness;
 mod simulator;
 mod stub;
 
+use harness::Selection;
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
@@ -59,6 +61,7 @@ fn follow(stubs: &[Stub], arguments: &[String]) {
                     thread::sleep(POLL_INTERVAL);
                 }
             }
+            Stub::FailTests(output) => process::exit(print_results(arguments, output, 101)),
             Stub::Hang => hang(),
             Stub::Exit(code) => process::exit(*code),
         }
@@ -68,15 +71,30 @@ fn follow(stubs: &[Stub], arguments: &[String]) {
 /// A step's test executable, as set up by `Fixture::stub_tests`.
 fn run_tests(arguments: &[String]) -> i32 {
     if let Some(folder) = folder_in("DSR_VERDICTS") {
-        copy_files("verdicts", &folder);
+        let is_selected = |file: &Path| {
+            let verdict = serde_json::from_slice(&fs::read(file).unwrap_or_default());
+            let verdict: serde_json::Value = verdict.unwrap_or_default();
+            Selection::new(arguments).includes(verdict["test"].as_str().unwrap_or_default())
+        };
+        copy_files("verdicts", &folder, is_selected);
     }
     if let Some(folder) = folder_in("DSR_REPLAY") {
-        copy_files("runs", &folder);
+        copy_files("runs", &folder, |_| true);
         let seed = env::var("DSR_SEED").unwrap_or_default();
         log("replayed", &format!("seed {seed}: {}", arguments.join(" ")));
     }
-    print(&read("output").unwrap());
-    read("code").unwrap().parse().unwrap()
+    print_results(
+        arguments,
+        &read("output").unwrap(),
+        read("code").unwrap().parse().unwrap(),
+    )
+}
+
+/// Returns the exit code.
+fn print_results(arguments: &[String], output: &str, code: i32) -> i32 {
+    let (output, code) = Selection::new(arguments).apply(output, code);
+    print(&output);
+    code
 }
 
 /// Flushes, so that standard error stays in order, and exits quietly once the reader has gone.
@@ -124,8 +142,8 @@ fn entries(folder: &Path) -> Vec<PathBuf> {
     paths
 }
 
-fn copy_files(name: &str, to: &Path) {
-    for file in entries(&path(name)) {
+fn copy_files(name: &str, to: &Path, is_wanted: impl Fn(&Path) -> bool) {
+    for file in entries(&path(name)).into_iter().filter(|file| is_wanted(file)) {
         // A test may be replacing the files.
         let _ = fs::copy(&file, to.join(file.file_name().unwrap()));
     }

@@ -25,6 +25,8 @@ pub(crate) enum Stub {
     SaveInput(PathBuf),
     /// Waits until this file is not empty. After a minute, exits with an error.
     WaitFor(PathBuf),
+    /// Exits as the harness would after the selected tests, given the output of a whole step that fails.
+    FailTests(String),
     /// Adds the process ID to `pids`, and waits to be killed or for the test to end.
     Hang,
     Exit(i32),

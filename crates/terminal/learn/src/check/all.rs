@@ -17,7 +17,7 @@ use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
 use std::sync::mpsc;
 use std::thread;
 use std::time::{Duration, Instant};
-use workbook::runner::Ran;
+use workbook::step_run::Finished;
 use workbook::steps::{StepId, Target};
 use workbook::verdict;
 use workbook::worksheet::{self, WorksheetFile};
@@ -213,7 +213,7 @@ fn run(
         .min(programs.len());
     let (next, stopped) = (AtomicUsize::new(0), AtomicBool::new(false));
     let bar = Bar::new(&session.term, "running", programs.len());
-    let mut all: Vec<Option<(Ran, Duration)>> = programs.iter().map(|_| None).collect();
+    let mut all: Vec<Option<(Finished, Duration)>> = programs.iter().map(|_| None).collect();
     thread::scope(|scope| -> Result<()> {
         let (send, done) = mpsc::channel();
         for _ in 0..workers {
@@ -225,7 +225,7 @@ fn run(
                 } {
                     let started = Instant::now();
                     let ended = || stopped.load(Ordering::SeqCst);
-                    let ran = suite.run(program.path(), &ended);
+                    let ran = suite.tests.run(program.path()).finish(&ended);
                     if ended() || send.send((i, ran, started.elapsed())).is_err() {
                         return;
                     }
@@ -239,7 +239,7 @@ fn run(
                 Ok((i, ran, duration)) => {
                     // Cancel the other workers after an error.
                     let ran = ran.inspect_err(|_| stopped.store(true, Ordering::SeqCst));
-                    all[i] = Some((ran?, duration));
+                    all[i] = ran?.map(|finished| (finished, duration));
                     count += 1;
                 }
                 Err(mpsc::RecvTimeoutError::Timeout) => {}
@@ -253,10 +253,10 @@ fn run(
     })?;
     let mut judged = Vec::new();
     for ((at, suite, program), ran) in programs.iter().zip(all) {
-        let Some((ran, duration)) = ran.filter(|_| !stop()) else {
+        let Some((finished, duration)) = ran.filter(|_| !stop()) else {
             return Ok(None);
         };
-        let mut result = StepResult::of_run(*at, suite, program, &ran, duration);
+        let mut result = StepResult::of_run(*at, suite, program, finished, duration);
         if let Some(failure) = result.failure.as_mut().filter(|_| diagnose) {
             let exercise = session.workspace.exercise(&session.catalogue.entry(*at).folder);
             verdict::diagnose(failure, program.path(), &exercise, stop)?;

@@ -40,6 +40,7 @@ impl OutputSearch {
             let tests = Suite::read(session, at)
                 .ok()?
                 .tests
+                .names
                 .into_iter()
                 .map(|test| (test, None));
             return Some(OutputSearch { at, tests: tests.collect() });

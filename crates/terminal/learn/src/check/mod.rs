@@ -6,6 +6,7 @@ mod builds;
 mod commit;
 mod compile_error;
 mod excerpt;
+mod fail;
 mod json;
 mod junit;
 mod lines;
@@ -22,10 +23,10 @@ pub(crate) use commit::{Draft, Predictions};
 pub(crate) use compile_error::restore_advice_for_errors;
 pub(crate) use excerpt::{Excerpt, OutputSearch};
 pub(crate) use result::StepResult;
-pub(crate) use run::{Run, passes};
+pub(crate) use run::{Remaining, Run, passes};
 pub(crate) use suite::Suite;
 
-use crate::{claim, lab, passing, reveal, show};
+use crate::{claim, passing, reveal, show};
 use anyhow::{Context, Result};
 use cli_support::Outcome;
 use cli_support::term::{self, Term, Tone, say};
@@ -39,7 +40,6 @@ use std::sync::Arc;
 use std::time::{Duration, Instant};
 use workbook::progress::Store;
 use workbook::steps::{Catalogue, StepId, Target};
-use workbook::verdict;
 use workbook::workspace::Workspace;
 
 /// Output formats of `cargo learn check`.
@@ -204,7 +204,7 @@ fn in_order(
     for at in &steps {
         let judged = match commit::prepare(session, *at, must_confirm)? {
             Some(why) => unjudged(session, *at, State::NotCommitted, why)?,
-            None => judge_step(session, *at, format, comparisons, &never)?.expect("nobody stops it"),
+            None => judge_step(session, *at, format, comparisons, &never, &never)?.expect("nobody stops it"),
         };
         let passes = judged.state == State::Passes;
         all.push(judged);
@@ -220,7 +220,9 @@ fn in_order(
 
 /// Checks one Rust step and shows the verdict, but not the next task. Returns whether it passes.
 pub(crate) fn check_alone(session: &Session, at: StepId) -> Result<bool> {
-    let judged = judge_step(session, at, Format::Human, Comparisons::BehindFlag, &|| false)?;
+    let judged = judge_step(session, at, Format::Human, Comparisons::BehindFlag, &|| false, &|| {
+        false
+    })?;
     Ok(judged.is_some_and(|judged| judged.state == State::Passes))
 }
 
@@ -232,9 +234,11 @@ pub(crate) fn check_step(
     at: StepId,
     scorecard_key: &'static str,
     stop: &dyn Fn() -> bool,
+    is_superseded: &dyn Fn() -> bool,
 ) -> Result<(Checked, String)> {
+    let comparisons = Comparisons::BehindKey(scorecard_key);
     Ok(
-        match judge_step(session, at, Format::Human, Comparisons::BehindKey(scorecard_key), stop)? {
+        match judge_step(session, at, Format::Human, comparisons, stop, is_superseded)? {
             None => (Checked::Stopped, String::new()),
             Some(judged) if judged.state == State::Passes => (Checked::Passes, judged.scorecard),
             Some(judged) => (Checked::NotYet, judged.scorecard),
@@ -280,16 +284,17 @@ pub(crate) fn does_not_compile(session: &Session, at: StepId, places: &[String])
 }
 
 /// Checks one step and shows the verdict; `None` when it was stopped.
+///
+/// `is_superseded` says that another check is waiting, which cancels only the runs that follow a failure.
 fn judge_step(
     session: &Session,
     at: StepId,
     format: Format,
     comparisons: Comparisons,
     stop: &dyn Fn() -> bool,
+    is_superseded: &dyn Fn() -> bool,
 ) -> Result<Option<StepResult>> {
     let short = session.catalogue.short(at);
-    let entry = session.catalogue.entry(at);
-    let folder = session.workspace.exercise(&entry.folder);
     // Acknowledge the command before cargo starts.
     say(&session
         .term
@@ -303,58 +308,25 @@ fn judge_step(
         }
         Compiled::Stopped => return Ok(None),
     };
-    let Some(run) = Run::of(session, at, &program, stop)? else {
+    let Some((mut run, remaining)) = Run::until_verdict(session, at, &program, stop)? else {
         return Ok(None);
     };
-    let search = OutputSearch::plan(session, &run.result).filter(|_| format == Format::Human);
+    let is_cancelled = || stop() || is_superseded();
+    if run.result.failure.is_some() {
+        fail::show(session, &mut run, remaining, &program, format, &is_cancelled)?;
+        if stop() {
+            return Ok(None);
+        }
+    }
+    let scorecard = run.scorecard(session);
+    let Run { result: judged, recorded, .. } = run;
+    let search = OutputSearch::plan(session, &judged).filter(|_| format == Format::Human);
     let show_output = || match search.map(|search| search.run(session, program.path(), stop)) {
         Some(Ok(Some(excerpt))) => say(&format!("\n{}", excerpt.text(&session.term))),
         Some(Err(error)) => say(&note(session, &error)),
         Some(Ok(None)) | None => {}
     };
-    let scorecard = run.scorecard(session);
-    if run.result.failure.is_none() {
-        pass::show(session, &run.result, program.path(), format, stop);
-        pass::offer_scorecard(session, at, &scorecard, comparisons);
-    }
-    let Run { result: mut judged, recorded, .. } = run;
-    if let Some(failure) = &mut judged.failure {
-        if failure.verdict.kind == judge::Kind::Todo {
-            say(&show::not_written(session, at, failure)?);
-        } else {
-            if failure.verdict.is_starter {
-                say(&(show::not_started(session, at) + "\n"));
-            }
-            say(&(verdict::headline(&session.term, &short, failure) + &scorecard));
-            if failure.verdict.diagnosis_pending {
-                let notice = session
-                    .term
-                    .hang("·", 2, "changing one setting at a time to find the cause …");
-                say(&(session.term.tone(Tone::Faint, &notice) + "\n"));
-                verdict::diagnose(failure, program.path(), &folder, stop)?;
-                if stop() {
-                    return Ok(None);
-                }
-            }
-            say(&verdict::diagnosis(&session.term, failure));
-            let replay = |failure: &verdict::Failure| {
-                verdict::replay(&session.term, failure) + &lab::replay_condition(session, entry, failure)
-            };
-            let objectives = verdict::objectives(&session.term, failure);
-            // An example takes another run, and decides which seed to replay. The other formats have no place for it.
-            if format == Format::Human && failure.verdict.example_pending {
-                say(&objectives);
-                verdict::add_example(failure, program.path(), &folder, stop);
-                if let Some(example) = &failure.verdict.example {
-                    say(&verdict::example(&session.term, example));
-                }
-                if !failure.verdict.replay.is_empty() {
-                    say(&format!("\n{}", replay(failure)));
-                }
-            } else {
-                say(&(replay(failure) + &objectives));
-            }
-        }
+    if judged.failure.is_some() {
         show_output();
         let advice = passing::restore_advice(session, at);
         if !advice.is_empty() {
@@ -370,9 +342,11 @@ fn judge_step(
             say(&format!("\n{}", session.term.tone(Tone::Faint, &line)));
         }
     } else {
+        pass::show(session, &judged, program.path(), format, stop);
+        pass::offer_scorecard(session, at, &scorecard, comparisons);
         show_output();
         if format == Format::Human && session.catalogue.kind(at) == StepKind::Predict {
-            say(&reveal::section(session, entry, stop));
+            say(&reveal::section(session, session.catalogue.entry(at), stop));
         }
         if judged.just_solved {
             say(&show::just_solved(session, at));

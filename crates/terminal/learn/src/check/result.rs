@@ -5,7 +5,7 @@ use cli_support::term::{Term, Tone};
 use judge::Report;
 use judge::verdict::Kind;
 use std::time::Duration;
-use workbook::runner::Ran;
+use workbook::step_run::Finished;
 use workbook::steps::StepId;
 use workbook::verdict::{Failure, Finding};
 
@@ -87,9 +87,15 @@ pub(crate) struct StepResult {
 
 impl StepResult {
     /// The result for a step whose tests ran, with every test's report.
-    pub(super) fn of_run(at: StepId, suite: &Suite, program: &Program, ran: &Ran, duration: Duration) -> StepResult {
-        let (reports, answer) = (suite.reports(ran), program.answer.clone());
-        StepResult { reports, answer, ..StepResult::of(at, suite.finding(ran), duration) }
+    pub(super) fn of_run(
+        at: StepId,
+        suite: &Suite,
+        program: &Program,
+        finished: Finished,
+        duration: Duration,
+    ) -> StepResult {
+        let (reports, answer) = (suite.reports(&finished.verdicts), program.answer.clone());
+        StepResult { reports, answer, ..StepResult::of(at, finished.finding, duration) }
     }
 
     /// The result that a finding describes.

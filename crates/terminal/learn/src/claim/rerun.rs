@@ -61,7 +61,8 @@ pub(crate) fn rerun(session: &Session, at: StepId, stop: &dyn Fn() -> bool) -> R
         let Some(program) = stage.compile(stop)? else {
             return Ok(None);
         };
-        let Some(run) = Run::of(session, at, &program, stop)? else {
+        // Only the verdict is shown, so the tests after a failure are cancelled.
+        let Some(run) = Run::until_verdict(session, at, &program, stop)?.map(|(run, _)| run) else {
             return Ok(None);
         };
         let unmeasured = "Your code could not be measured in the claim's scenario.";

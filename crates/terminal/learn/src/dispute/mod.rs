@@ -13,7 +13,8 @@ use judge::Verdict;
 use judge::verdict::Kind;
 use std::path::Path;
 use std::process::Command;
-use workbook::runner::{self, Ran};
+use workbook::runner;
+use workbook::step_run::Finished;
 use workbook::steps::StepId;
 use workbook::verdict::{self, Finding};
 use workbook::worksheet::{self, WorksheetFile};
@@ -45,12 +46,11 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
         }
     }
     let suite = Suite::read(session, at)?;
-    let Some(ran) = run_tests(session, at, &suite)? else {
+    let Some(finished) = run_tests(session, at, &suite)? else {
         return Ok(Outcome::Failed);
     };
     let exercise = session.workspace.exercise(&entry.folder);
-    let finding = suite.finding(&ran);
-    if let Finding::Fails(failure) = &finding
+    if let Finding::Fails(failure) = &finished.finding
         && matches!(failure.verdict.kind, Kind::Todo | Kind::Uncommitted)
     {
         say(&session.term.message(&format!(
@@ -59,7 +59,7 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
         return Ok(Outcome::Failed);
     }
     let answer = workbook::read_text_or_empty(&exercise.join(entry.file(at.step)))?;
-    let text = Report { session, at, ran: &ran, finding: &finding, answer: &answer }.text();
+    let text = Report { session, at, finished: &finished, answer: &answer }.text();
     let text = scrub::scrub(&text, &session.workspace.root);
     let name = |n| format!("{}-{}-{n}.md", entry.number(), session.catalogue.kind(at).word());
     let path = files::write_numbered(&session.workspace.records.join("disputes"), name, text.as_bytes())?;
@@ -88,7 +88,7 @@ pub(crate) fn dispute(session: &Session, at: StepId) -> Result<Outcome> {
 }
 
 /// Compiles the step and runs its tests. Returns `None` on a compile error.
-fn run_tests(session: &Session, at: StepId, suite: &Suite) -> Result<Option<Ran>> {
+fn run_tests(session: &Session, at: StepId, suite: &Suite) -> Result<Option<Finished>> {
     let short = session.catalogue.short(at);
     let line = |text: String| say(&session.term.tone(Tone::Faint, &text));
     line(format!(
@@ -97,15 +97,14 @@ fn run_tests(session: &Session, at: StepId, suite: &Suite) -> Result<Option<Ran>
     let Compiled::Built(program) = check::compile(session, at, &|| false)? else {
         return Ok(None);
     };
-    suite.run_with_diagnosis(program.path()).map(Some)
+    suite.tests.run_with_diagnosis(program.path()).finish(&|| false)
 }
 
 /// The contents of a dispute report.
 struct Report<'a> {
     session: &'a Session,
     at: StepId,
-    ran: &'a Ran,
-    finding: &'a Finding,
+    finished: &'a Finished,
     answer: &'a str,
 }
 
@@ -133,8 +132,8 @@ impl Report<'_> {
             "\nSeed set: {pool}. The `replay` line shows the seed of each run. Measurements from the other tests are omitted, because they can be reproduced from the answer and the seeds.\n"
         );
         out += &format!("\nAll verdicts for this step:\n\n{}", fenced("json", &self.verdicts()));
-        if !self.ran.passed {
-            out += &format!("\nTest output:\n\n{}", fenced("text", &truncate(&self.ran.output)));
+        if !self.finished.passed() {
+            out += &format!("\nTest output:\n\n{}", fenced("text", &truncate(&self.finished.output)));
         }
         out += &format!("\n## The answer\n\n`{file}`:\n\n{}", fenced(language, self.answer));
         out += &format!(
@@ -147,7 +146,7 @@ impl Report<'_> {
     /// The verdict as the learner sees it.
     fn verdict(&self) -> String {
         let short = self.session.catalogue.short(self.at);
-        match self.finding {
+        match &self.finished.finding {
             Finding::Fails(failure) => verdict::render(&Term::PLAIN, &short, failure),
             Finding::Passes { tests, observed } => {
                 let lines: String = observed.iter().map(|o| format!("  {o}\n")).collect();
@@ -159,8 +158,8 @@ impl Report<'_> {
 
     /// The judge's verdicts, plus any inferred from the test output.
     fn verdicts(&self) -> String {
-        let mut all: Vec<&Verdict> = self.ran.verdicts.iter().map(|report| &report.verdict).collect();
-        if let Finding::Fails(failure) = self.finding {
+        let mut all: Vec<&Verdict> = self.finished.verdicts.iter().map(|report| &report.verdict).collect();
+        if let Finding::Fails(failure) = &self.finished.finding {
             let verdict: &Verdict = &failure.verdict;
             if !all.contains(&verdict) {
                 all.push(verdict);

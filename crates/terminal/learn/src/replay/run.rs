@@ -36,7 +36,7 @@ impl Recording {
 /// A step's tests, of which there is at least one.
 fn suite(session: &Session, at: StepId) -> Result<Suite> {
     let (entry, suite) = (session.catalogue.entry(at), Suite::read(session, at)?);
-    if suite.tests.is_empty() {
+    if suite.tests.names.is_empty() {
         let file = session.workspace.exercise(&entry.folder).join(entry.tests(at.step));
         bail!("{} has no tests", session.workspace.display_path(&file));
     }
@@ -45,7 +45,7 @@ fn suite(session: &Session, at: StepId) -> Result<Suite> {
 
 /// Rejects an unknown test name.
 pub(super) fn validate_test_name(session: &Session, at: StepId, test: Option<&str>) -> Result<()> {
-    let tests = suite(session, at)?.tests;
+    let tests = suite(session, at)?.tests.names;
     let Some(name) = test.filter(|name| !tests.iter().any(|t| t == name)) else {
         return Ok(());
     };
@@ -72,7 +72,13 @@ pub(super) fn record(session: &Session, at: StepId, args: &Args) -> Result<Optio
     };
     if outcome.is_without_run() {
         let test = &outcome.verdict.test;
-        let others: Vec<&str> = suite.tests.iter().map(String::as_str).filter(|t| t != test).collect();
+        let others: Vec<&str> = suite
+            .tests
+            .names
+            .iter()
+            .map(String::as_str)
+            .filter(|t| t != test)
+            .collect();
         bail!(
             "{test} has no single run to replay; run `cargo learn check {short}` for its verdict, or use --test with one of: {}",
             others.join(", ")
@@ -93,10 +99,10 @@ fn run_default_test(
     suite: &Suite,
     seed: Option<u64>,
 ) -> Result<Outcome> {
-    let tests = &suite.tests;
-    let all = (tests.len() > 1).then(|| suite.run(program, &|| false)).transpose()?;
-    let finding = all.map(|ran| suite.finding(&ran));
-    let Some(Finding::Fails(failure)) = finding else {
+    let tests = &suite.tests.names;
+    let run_all = || suite.tests.run(program).finish(&|| false);
+    let finished = (tests.len() > 1).then(run_all).transpose()?.flatten();
+    let Some(Finding::Fails(failure)) = finished.map(|finished| finished.finding) else {
         let featured = featured_test(session, at)?.filter(|test| tests.contains(test));
         return run_test(session, at, program, featured.as_ref().unwrap_or(&tests[0]), seed);
     };

@@ -158,8 +158,10 @@ impl Transcript<'_> {
                 }
                 stop()
             };
+            let is_superseded = &|| self.inbox.commands().contains(&Command::Check);
+            let result = check_once(session, at, must_confirm, confirmed, stop, is_superseded);
             // Errors such as a malformed worksheet are routine, so report them and keep watching.
-            let (checked, scorecard) = check_once(session, at, must_confirm, confirmed, stop).unwrap_or_else(|error| {
+            let (checked, scorecard) = result.unwrap_or_else(|error| {
                 say(&session.term.message(&format!("error: {error:#}")));
                 (Checked::NotYet, String::new())
             });
@@ -347,6 +349,7 @@ fn check_once(
     must_confirm: bool,
     confirmed: Option<&Predictions>,
     stop: &dyn Fn() -> bool,
+    is_superseded: &dyn Fn() -> bool,
 ) -> Result<(Checked, String)> {
     match Draft::read(session, at)? {
         Some(draft) if draft.may_commit(confirmed) => draft.commit_as_shown(session)?,
@@ -366,5 +369,5 @@ fn check_once(
         }
         None => {}
     }
-    check::check_step(session, at, Command::Scorecard.key(), stop)
+    check::check_step(session, at, Command::Scorecard.key(), stop, is_superseded)
 }

@@ -6,7 +6,7 @@ mod verdict;
 use super::command::{self, Mode};
 use super::layout::{Page, Place};
 use super::reader::Reader;
-use crate::check::{Draft, Excerpt, Run, Session};
+use crate::check::{Draft, Excerpt, Run, Session, StepResult};
 use crate::hint::Hints;
 use crate::reading::{PageKind, Reading};
 use crate::{claim, customers, list, reveal, show};
@@ -82,6 +82,7 @@ impl Pane {
 pub(super) enum Activity {
     Compiling,
     Checking,
+    RunningOtherTests,
     Diagnosing,
     FindingOutput,
     FindingExample,
@@ -180,6 +181,18 @@ impl View {
         if !self.passes() {
             self.revealed.clear();
         }
+        self.close_empty_scorecard(session);
+    }
+
+    /// Adds the results of the tests that were still running when the verdict was set.
+    pub(super) fn complete_run(&mut self, session: &Session, all: StepResult) {
+        if let Verdict::Judged(run) = &mut self.verdict {
+            run.complete(all);
+        }
+        self.close_empty_scorecard(session);
+    }
+
+    fn close_empty_scorecard(&mut self, session: &Session) {
         if self.pane == Pane::Scorecard && !self.has_scorecard(session) {
             self.pane = Pane::Verdict;
         }
@@ -237,8 +250,14 @@ impl View {
         }
     }
 
+    /// Whether a failure is shown without the results of the later tests.
+    fn is_incomplete(&self) -> bool {
+        self.run().is_some_and(|run| !run.is_complete)
+    }
+
+    /// A scorecard that is still to come counts, so that the verdict's layout doesn't change when it arrives.
     pub(super) fn has_scorecard(&self, session: &Session) -> bool {
-        let has_rows = |run: &Run| !feedback::scorecard::rows(&run.result.reports).is_empty();
+        let has_rows = |run: &Run| !run.is_complete || !feedback::scorecard::rows(&run.result.reports).is_empty();
         session.catalogue.step(self.at).scorecard.is_some() && self.run().is_some_and(has_rows)
     }
 
@@ -317,6 +336,13 @@ impl View {
             Pane::Task => show::assignment(session, self.at)?,
             Pane::Hints(hints) => hints.text(session, self.failure()),
             Pane::BeforeLastHint(hints, _) => hints.text_without_warning(session, self.failure()),
+            Pane::Scorecard if self.is_incomplete() => {
+                let text = match self.activity {
+                    Some(_) => "The scorecard will appear when the other tests finish.",
+                    None => "The other tests were cancelled, so there is no scorecard. Press Enter to check again.",
+                };
+                term.hang("", 2, text)
+            }
             Pane::Scorecard => paragraphs(&[
                 &self.run().map(|run| run.scorecard(session)).unwrap_or_default(),
                 &self

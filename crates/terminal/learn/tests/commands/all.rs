@@ -26,9 +26,8 @@ fn fixture() -> Fixture {
 impl Fixture {
     /// Stubs the output and verdict of one step of the first design.
     fn stub_step(&self, step: &str, output: &str, verdict: Option<(String, String)>) {
-        let mut stubs = vec![Stub::Print(output.into())];
-        stubs.extend(verdict.map(|(name, text)| Stub::Verdict(name, text)));
-        stubs.push(Stub::Exit(101));
+        let mut stubs = Vec::from_iter(verdict.map(|(name, text)| Stub::Verdict(name, text)));
+        stubs.push(Stub::FailTests(output.into()));
         self.stub(&format!("{DESIGN}-{step}"), &stubs);
     }
 

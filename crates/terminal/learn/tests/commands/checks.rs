@@ -168,6 +168,7 @@ fn one_verdict_is_shown_and_remembered() {
             "  ask yourself            what then?",
             "  replay                  cargo learn replay 02/operate --test t --seed 1",
             "  That command shows results, so commit 02/predict first, or add --anyway.",
+            &format!("  {} of {} tests pass.", tests.len() - 2, tests.len()),
         ],
         "{}",
         result.out

@@ -175,17 +175,9 @@ fn a_customer_without_its_ignore_counts_only_where_none_is_declared() {
     save(&fixture, OPERATE, "// solved");
     save(&fixture, "Cargo.toml", "");
     fixture.build_every_exercise();
-    // Like the harness, fail unless the customer is skipped by its exact name.
-    let skipped = vec![Stub::Print("test result: ok. 9 passed\n".into()), Stub::Exit(0)];
-    let only_if = |then, argument: &str| vec![Stub::IfArgument(argument.into(), then)];
-    let mut stubs = ["--skip", "customer_finance", "--exact"]
-        .into_iter()
-        .fold(skipped, only_if);
-    stubs.push(Stub::Print(
-        "test customer_finance ... FAILED\ntest result: FAILED.\n".into(),
-    ));
-    stubs.push(Stub::Exit(101));
-    fixture.stub("program", &stubs);
+    let tests = tests_of(&fixture, STEP);
+    let output = crate::fixture::results(&tests, &[&"customer_finance".into()]);
+    fixture.stub_tests(&output, 101, &[]);
     let out = fixture.learn(&["check", "02/operate"]).out;
     assert!(
         out.contains("✗ 02/operate") && out.contains("customer_finance"),
@@ -203,7 +195,6 @@ fn a_customer_without_its_ignore_counts_only_where_none_is_declared() {
         "{replay}"
     );
 
-    fixture.stub("program", &[]);
     crate::fixture::fail(&fixture, STEP, 0, "too slow");
     let json = fixture.learn(&["check", "02/operate", "--format", "json"]).out;
     assert_eq!(serde_json::from_str::<Value>(&json).unwrap()["steps"][0]["tests"], own);

@@ -17,6 +17,7 @@ mod customers;
 mod delegation;
 mod doctor;
 mod drills;
+mod early_failures;
 mod exit_note;
 mod experiments;
 mod export_warnings;

@@ -8,7 +8,7 @@ use crate::pty::Terminal;
 #[cfg(unix)]
 use crate::screen::watch;
 
-/// Makes the answer follow `stubs` in any test of `step` that is run alone. They are given the test's name.
+/// Makes the answer follow `stubs` in any test of `step` that is rerun for its output. They are given the test's name.
 fn printing_in(step: &str, stubs: impl Fn(&str) -> Vec<Stub>) -> Fixture {
     let fixture = Fixture::new();
     save(&fixture, &format!("src/{step}.rs"), "dbg!(seen);");
@@ -19,7 +19,7 @@ fn printing_in(step: &str, stubs: impl Fn(&str) -> Vec<Stub>) -> Fixture {
         Stub::IfArgument(test, all)
     };
     let tests = tests_of(&fixture, step).into_iter().map(alone).collect();
-    fixture.stub("program", &[Stub::IfArgument("--exact".into(), tests)]);
+    fixture.stub("program", &[Stub::IfArgument("--test-threads=1".into(), tests)]);
     fixture
 }
 

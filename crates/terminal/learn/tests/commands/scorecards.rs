@@ -73,7 +73,7 @@ fn failure_with(fixture: &Fixture, fields: &Value) -> Vec<Stub> {
     };
     let verdicts = fs::read_dir(fixture.path("fake/verdicts")).unwrap().flatten().map(edit);
     let output = fs::read_to_string(fixture.path("fake/output")).unwrap();
-    verdicts.chain([Stub::Print(output), Stub::Exit(101)]).collect()
+    verdicts.chain([Stub::FailTests(output)]).collect()
 }
 
 pub(crate) fn claim_points(fixture: &Fixture) -> Value {

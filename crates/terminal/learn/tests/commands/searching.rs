@@ -32,7 +32,8 @@ fn watching(fixture: &Fixture, terminal_type: &str) -> Terminal {
     record(fixture, DESIGN, &[]);
     fail(fixture, "step4_operate", 0, "too slow");
     let mut t = Terminal::start(fixture, (80, 24), &["watch", "02/operate"], &[("TERM", terminal_type)]);
-    t.until(&["too slow"]);
+    let tests = crate::fixture::tests_of(fixture, "step4_operate").len();
+    t.until(&["too slow", &format!("{} of {tests} tests pass", tests - 1)]);
     t
 }
 

@@ -7,14 +7,14 @@ use std::process::{Child, Stdio};
 use std::time::{Duration, Instant};
 
 /// A running `cargo learn watch`.
-struct Watcher {
+pub(crate) struct Watcher {
     child: Child,
     lines: std::sync::mpsc::Receiver<String>,
-    seen: Vec<String>,
+    pub(crate) seen: Vec<String>,
 }
 
 impl Watcher {
-    fn start(fixture: &Fixture, arguments: &[&str]) -> Watcher {
+    pub(crate) fn start(fixture: &Fixture, arguments: &[&str]) -> Watcher {
         let mut child = fixture
             .command(fixture.folder.path(), arguments)
             .stdin(Stdio::piped())
@@ -33,7 +33,7 @@ impl Watcher {
     }
 
     /// Waits for a line containing `text`.
-    fn until(&mut self, text: &str) {
+    pub(crate) fn until(&mut self, text: &str) {
         let started = Instant::now();
         while started.elapsed() < Duration::from_secs(20) {
             if let Ok(line) = self.lines.recv_timeout(Duration::from_millis(100)) {
@@ -53,7 +53,7 @@ impl Watcher {
         self.lines.try_iter().collect()
     }
 
-    fn type_line(&mut self, line: &str) {
+    pub(crate) fn type_line(&mut self, line: &str) {
         writeln!(self.child.stdin.as_mut().unwrap(), "{line}").unwrap();
     }
 

@@ -1,8 +1,8 @@
 //! Reruns one test to find what the answer prints.
 //!
-//! A step's tests run in parallel, so their output is mixed together, and `println!` and `dbg!` use different pipes.
+//! The verdict's run can't tell, because `println!` and `dbg!` use different pipes there, and it marks no cases.
 
-use super::{POLL_INTERVAL, kill, test_command, verdict_folder};
+use super::{POLL_INTERVAL, VERDICTS, kill, test_command, verdict_folder};
 use anyhow::{Context, Result};
 use judge::formula::{CASE_MARK, MARK_CASE};
 use judge::report::SKIP_DIAGNOSIS;
@@ -37,7 +37,8 @@ pub fn printed_by(
 ) -> Result<Printed> {
     let verdicts = verdict_folder()?;
     let (pipe, writer) = io::pipe().context("cannot create a pipe for your code's output")?;
-    let mut child = test_command(program, folder, &[test, "--exact", "--test-threads=1"], verdicts.path())
+    let mut child = test_command(program, folder, &[test, "--exact", "--test-threads=1"], &[])
+        .env(VERDICTS, verdicts.path())
         .env(SKIP_DIAGNOSIS, "1")
         .envs(case.map(|case| (MARK_CASE, case)))
         .stdout(writer.try_clone()?)

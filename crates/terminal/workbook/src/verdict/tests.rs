@@ -1,4 +1,6 @@
 use super::*;
+use cli_support::term::Term;
+use judge::example::Example;
 use judge::guard::Fault;
 
 const SOURCE: &str = "//! fn no\n#[test]\nfn zeta() {\n    helper();\n}\n\nfn helper() {}\n\n#[test]\n#[should_panic]\n// fn not_me\npub fn alpha() {}\n\n#[test]\n#[ignore]\nfn skipped() {}\n";
@@ -119,6 +121,16 @@ fn a_table_keeps_its_columns_on_a_narrow_terminal() {
         let margin = " ".repeat(indent);
         let table = format!("\n{margin}id  in_flight  has_prefix\n{margin}7          12        true\n");
         assert!(shown.ends_with(&table), "{shown}");
+    }
+}
+
+#[test]
+fn filling_in_the_count_adds_no_row_at_any_width() {
+    let f = Failure { verdict: verdict("zeta", Kind::Trade).into(), place: None, passing: 10, tests: 12 };
+    for width in 30..60 {
+        let term = Term { terminal: true, width, ..Term::PLAIN };
+        let rows = |count| headline(&term, "02/operate", &f, count).lines().count();
+        assert_eq!(rows(PassCount::Pending), rows(PassCount::Known), "{width}");
     }
 }
 

@@ -1,7 +1,7 @@
 //! The slow things that the screen starts. Each shows its progress, and keeps handling keys.
 
 use super::{NO_SCORECARD, Screen};
-use crate::check::{self, Checked, Compiled, Draft, OutputSearch, Predictions, Run};
+use crate::check::{self, Checked, Compiled, Draft, OutputSearch, Predictions, Program, Remaining, Run};
 use crate::watch::command::{Command, Mode};
 use crate::watch::view::{Activity, Pane, Verdict};
 use crate::watch::watcher::Watcher;
@@ -76,27 +76,20 @@ impl Screen<'_> {
             Compiled::Stopped => return Ok(self.abandon()),
         };
         self.begin(Activity::Checking);
-        let Some(run) = Run::of(session, at, &program, stop)? else {
+        let Some((run, remaining)) = Run::until_verdict(session, at, &program, stop)? else {
             return Ok(self.abandon());
         };
-        let failure = run.result.failure.clone();
-        let search = OutputSearch::plan(session, &run.result);
         self.show(Verdict::Judged(Box::new(run)));
-        let checked = match failure {
-            Some(mut failure) => {
-                self.diagnose(&mut failure, program.path(), stop)?;
-                self.add_output(search, program.path(), stop);
-                self.add_example(&mut failure, program.path(), stop);
-                Checked::NotYet
+        let checked = if self.view.borrow().passes() {
+            self.add_customers(program.path(), stop);
+            self.add_output(program.path(), stop);
+            if session.catalogue.kind(at) == StepKind::Predict && self.view.borrow().revealed.is_empty() {
+                self.reveal(at, stop);
             }
-            None => {
-                self.add_customers(program.path(), stop);
-                self.add_output(search, program.path(), stop);
-                if session.catalogue.kind(at) == StepKind::Predict && self.view.borrow().revealed.is_empty() {
-                    self.reveal(at, stop);
-                }
-                Checked::Passes
-            }
+            Checked::Passes
+        } else {
+            self.complete_failure(remaining, &program, stop)?;
+            Checked::NotYet
         };
         Ok(if stop() { Checked::Stopped } else { checked })
     }
@@ -124,6 +117,27 @@ impl Screen<'_> {
     fn begin(&self, activity: Activity) {
         self.view.borrow_mut().activity = Some((activity, Instant::now()));
         self.draw();
+    }
+
+    /// Adds everything that takes longer than the verdict, unless the learner checks again or moves on first.
+    fn complete_failure(&self, remaining: Option<Remaining>, program: &Program, stop: &dyn Fn() -> bool) -> Result<()> {
+        let is_leaving = self.leaving_signal();
+        let stop = &|| stop() || is_leaving() || self.inbox.commands().contains(&Command::Check);
+        if let Some(remaining) = remaining {
+            self.begin(Activity::RunningOtherTests);
+            let at = self.view.borrow().at;
+            let Some(all) = remaining.wait(at, program, stop)? else {
+                return Ok(());
+            };
+            self.view.borrow_mut().complete_run(&self.session, all);
+        }
+        let failure = self.view.borrow().failure().cloned();
+        if let Some(mut failure) = failure {
+            self.diagnose(&mut failure, program.path(), stop)?;
+            self.add_output(program.path(), stop);
+            self.add_example(&mut failure, program.path(), stop);
+        }
+        Ok(())
     }
 
     /// Adds the cause of a failure to the verdict, which takes another run.
@@ -175,7 +189,12 @@ impl Screen<'_> {
     }
 
     /// Adds what the answer printed to the verdict, unless the learner moves on first.
-    fn add_output(&self, search: Option<OutputSearch>, program: &Path, stop: &dyn Fn() -> bool) {
+    fn add_output(&self, program: &Path, stop: &dyn Fn() -> bool) {
+        let search = self
+            .view
+            .borrow()
+            .run()
+            .and_then(|run| OutputSearch::plan(&self.session, &run.result));
         let Some(search) = search else { return };
         self.begin(Activity::FindingOutput);
         let is_leaving = self.leaving_signal();

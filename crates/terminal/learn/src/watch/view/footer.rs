@@ -147,6 +147,7 @@ impl Activity {
         match self {
             Activity::Compiling => "compiling",
             Activity::Checking => "running the tests",
+            Activity::RunningOtherTests => "running the other tests",
             Activity::Diagnosing => "finding the cause",
             Activity::FindingOutput => "finding what your code printed",
             Activity::FindingExample => "finding an example",

@@ -10,7 +10,7 @@ use anyhow::Result;
 use cli_support::term::Tone;
 use design_schema::manifest::StepKind;
 use judge::Kind;
-use workbook::verdict::{self, Failure};
+use workbook::verdict::{self, Failure, PassCount};
 
 /// A build that takes longer gets an explanation.
 const SLOW_BUILD_SECONDS: u64 = 5;
@@ -20,8 +20,7 @@ impl View {
     pub(in crate::watch) fn parting_text(&self, session: &Session) -> String {
         let verdict = match self.failure() {
             Some(failure) if failure.verdict.kind != Kind::Todo => {
-                verdict::headline(&session.term, &session.catalogue.short(self.at), failure)
-                    + &self.diagnosis(session, failure)
+                self.failure_headline(session, failure, PassCount::Omitted) + &self.diagnosis(session, failure)
             }
             _ => paragraphs(&[self.verdict_headline(session), self.printed(session)]),
         };
@@ -56,9 +55,19 @@ impl View {
                     };
                     self.state(session, &mark, text)
                 }
-                Some(failure) => verdict::headline(&session.term, &session.catalogue.short(at), failure),
+                Some(failure) => self.failure_headline(session, failure, PassCount::Pending),
             },
         }
+    }
+
+    /// `until_known` applies while the run is incomplete.
+    fn failure_headline(&self, session: &Session, failure: &Failure, until_known: PassCount) -> String {
+        let count = if self.is_incomplete() {
+            until_known
+        } else {
+            PassCount::Known
+        };
+        verdict::headline(&session.term, &session.catalogue.short(self.at), failure, count)
     }
 
     pub(super) fn state(&self, session: &Session, mark: &str, text: &str) -> String {
@@ -128,7 +137,7 @@ impl View {
             ]),
             Some(failure) if failure.verdict.is_starter => paragraphs(&[
                 &task()?,
-                &verdict::headline(term, &session.catalogue.short(at), failure),
+                &self.failure_headline(session, failure, PassCount::Pending),
                 &self.diagnosis(session, failure),
             ]),
             Some(failure) => self.diagnosis(session, failure),

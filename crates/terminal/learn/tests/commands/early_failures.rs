@@ -1,0 +1,142 @@
+//! A failure is shown and recorded before the later tests finish.
+
+use crate::fixture::{Fixture, OPERATE, Stub, results, save, tests_of};
+use crate::scorecards::{STEP, compared, stub};
+use crate::watching::Watcher;
+use design_schema::scorecard::Role;
+use serde_json::Value;
+use std::fs;
+
+const HEADLINE: &str = "✗ 02/operate";
+
+/// A step with an early failure and a scorecard, whose last test waits for [`release`].
+fn failing_slowly() -> Fixture {
+    let fixture = Fixture::new();
+    stub(&fixture, &compared(&fixture, Role::Naive).scores);
+    for file in fs::read_dir(fixture.path("fake/verdicts")).unwrap().flatten() {
+        let verdict = fs::read_to_string(file.path()).unwrap();
+        fs::write(
+            file.path(),
+            verdict.replace(r#""observed":"""#, r#""observed":"too slow""#),
+        )
+        .unwrap();
+    }
+    hold_last_test(&fixture, Stub::WaitFor(fixture.path("fake/released")));
+    fixture
+}
+
+fn hold_last_test(fixture: &Fixture, how: Stub) {
+    // The process that skips every named test has that name as an argument too.
+    let last = tests_of(fixture, STEP).pop().unwrap();
+    fixture.stub("program", &[Stub::IfArgument(last, vec![how])]);
+}
+
+fn release(fixture: &Fixture) {
+    fs::write(fixture.path("fake/released"), "yes").unwrap();
+}
+
+fn attempts(fixture: &Fixture) -> u32 {
+    let progress = workbook::progress::Store::new(&fixture.path(".learn")).read().unwrap();
+    progress.step("02-fan-out-search/operate").attempts
+}
+
+#[test]
+fn the_verdict_is_printed_and_counted_first_and_the_scorecard_follows() {
+    for command in ["check", "watch"] {
+        let fixture = failing_slowly();
+        let mut learn = Watcher::start(&fixture, &[command, "02/operate"]);
+        learn.until(HEADLINE);
+        learn.until("objectives");
+        assert_eq!(attempts(&fixture), 1, "{command}");
+        release(&fixture);
+        learn.until(&format!("of {} tests pass.", tests_of(&fixture, STEP).len()));
+        learn.until("Scorecard");
+        assert_eq!(attempts(&fixture), 1, "{command}");
+    }
+}
+
+#[test]
+fn a_save_or_enter_cancels_the_later_tests_and_each_answer_counts_once() {
+    let fixture = failing_slowly();
+    hold_last_test(&fixture, Stub::Hang);
+    let mut learn = Watcher::start(&fixture, &["watch", "02/operate"]);
+    learn.until(HEADLINE);
+    learn.type_line("");
+    learn.until(HEADLINE);
+    assert_eq!(attempts(&fixture), 1);
+    save(&fixture, OPERATE, "// another answer");
+    learn.until(HEADLINE);
+    assert_eq!(attempts(&fixture), 2);
+    assert!(
+        !learn.seen.iter().any(|line| line.contains("tests pass")),
+        "{:#?}",
+        learn.seen
+    );
+}
+
+#[test]
+fn a_later_failure_waits_for_the_tests_before_it() {
+    let fixture = Fixture::new();
+    let (tests, ended) = (tests_of(&fixture, STEP), fixture.path("fake/ended"));
+    fixture.stub_tests(&results(&tests, &[&tests[0], &tests[1]]), 101, &[]);
+    // With two processes, the third test starts only after the second has failed.
+    let stubs = [
+        Stub::IfArgument(tests[2].clone(), vec![Stub::Write(ended.clone(), "yes".into())]),
+        Stub::IfArgument(tests[0].clone(), vec![Stub::WaitFor(ended)]),
+    ];
+    fixture.stub("program", &stubs);
+    let mut command = fixture.command(fixture.folder.path(), &["check", "02/operate", "--format", "json"]);
+    let result = crate::fixture::execute(command.env("RUST_TEST_THREADS", "2"));
+    let step = &serde_json::from_str::<Value>(&result.out).unwrap()["steps"][0];
+    assert_eq!(step["verdict"]["test"], tests[0]);
+    assert_eq!(
+        (&step["holding"], &step["tries"]),
+        (&(tests.len() - 2).into(), &1.into())
+    );
+}
+
+#[test]
+fn a_todo_waits_for_the_tests_that_pass() {
+    let fixture = Fixture::new();
+    let tests = tests_of(&fixture, STEP);
+    let panic = "thread 'x' (1) panicked at src/step4_operate.rs:9:9:\nnot yet implemented: step 4\n";
+    fixture.stub_tests(&(results(&tests, &[&tests[0]]) + panic), 101, &[]);
+    let out = fixture.learn(&["check", "02/operate"]).out;
+    let expected = format!("partly written ({} of {} tests pass)", tests.len() - 1, tests.len());
+    assert!(out.contains(&expected), "{out}");
+}
+
+#[cfg(unix)]
+#[test]
+fn the_screen_fills_in_the_count_and_the_scorecard_without_moving_the_verdict() {
+    let fixture = failing_slowly();
+    let mut t = crate::pty::Terminal::start(&fixture, (120, 40), &["watch", "02/operate"], &[]);
+    t.until(&[HEADLINE, "(… of ", "running the other tests", "q quit"]);
+    t.press_each(&[("s", "The scorecard will appear"), ("s", "too slow")]);
+    let body = |t: &crate::pty::Terminal| t.rows()[1..20].to_vec();
+    let before = body(&t);
+    release(&fixture);
+    t.wait_for("count", |t| !t.text().contains('…') && t.text().contains("tests pass)"));
+    assert_eq!(body(&t), before);
+    t.press_each(&[("s", "Scorecard")]);
+    assert_eq!(attempts(&fixture), 1);
+}
+
+#[cfg(unix)]
+#[test]
+fn the_screen_cancels_the_later_tests_for_enter_a_save_or_the_next_step() {
+    let fixture = failing_slowly();
+    hold_last_test(&fixture, Stub::Hang);
+    let mut t = crate::pty::Terminal::start(&fixture, (120, 40), &["watch", "02/operate"], &[]);
+    let wait_for_check = |t: &mut crate::pty::Terminal, checks| {
+        t.wait_for("check", |_| fixture.calls() == checks);
+        t.until(&[HEADLINE, "running the other tests"]);
+    };
+    wait_for_check(&mut t, 1);
+    t.press("\r");
+    wait_for_check(&mut t, 2);
+    save(&fixture, OPERATE, "// another answer");
+    t.wait_for("second attempt", |_| attempts(&fixture) == 2);
+    t.press_each(&[("n", "Skipped 02/operate")]);
+    assert_eq!(attempts(&fixture), 2);
+}
