@@ -79,7 +79,7 @@ fn write_description(folder: &Path, file: &str, slo: &str, latency: &str) {
     fs::write(folder.join(file), text).unwrap();
 }
 
-/// Runs `--check`, and expects an exit code, a message on stderr and an outcome in the document.
+/// Runs `--check`, and expects an exit code, a message on stderr and the last outcome in the document.
 #[track_caller]
 fn assert_check(folder: &Path, files: &[&str], code: i32, message: &str, outcome: &str) {
     let output = Command::new(env!("CARGO_BIN_EXE_system-analyser"))
@@ -95,7 +95,11 @@ fn assert_check(folder: &Path, files: &[&str], code: i32, message: &str, outcome
     );
     let document: serde_json::Value = serde_json::from_slice(&output.stdout).unwrap();
     let checked = document.pointer("/systems/1").unwrap_or(&document);
-    assert_eq!(checked["slos"][0]["outcome"], outcome, "{files:?}");
+    assert_eq!(
+        checked["slos"].as_array().unwrap().last().unwrap()["outcome"],
+        outcome,
+        "{files:?}"
+    );
     assert!(!document.to_string().contains("\"crossover\""));
 }
 
@@ -119,8 +123,11 @@ fn check_sets_the_exit_code_and_leaves_stdout_to_the_document() {
 #[test]
 fn check_passes_a_result_that_is_too_close_to_call() {
     let folder = tempfile::tempdir().unwrap();
-    // Exactly 1 − 1/e² of exponentially distributed times are within twice the mean.
-    write_description(folder.path(), "close.toml", "86.47% within 20 ms", "10 ms");
+    // Exactly 1 − 1/e of exponentially distributed times are within the mean. A close result is run for longer, which
+    // takes far fewer requests in a fault than in steady state.
+    let text = "slo = '99% within 1 s'\nload.rate = '20/s'\ncomponent.web = { replicas = 2, latency = '10 ms' }\n\
+        fault.f = { component = 'web', kind = 'slow', factor = 2, slo = '63.21% within 20 ms' }";
+    fs::write(folder.path().join("close.toml"), text).unwrap();
     assert_check(folder.path(), &["close.toml"], 0, "too close to call", "too_close");
 }
 

@@ -1,7 +1,7 @@
 //! Tests that the best change addresses the worst risk, has a price, and works when it is typed into the description.
 
-use super::small_effort;
 use super::verdicts::{assert_says, fixture, fixture_text};
+use super::{small_effort, tiny_effort};
 use serde_json::Value;
 use system_analyser::{Depth, Effort, Outcome, Report, Review, System, Verdict};
 
@@ -10,11 +10,20 @@ pub(super) const MAX_CHANGES: usize = 3;
 
 /// A review with the best change, but no crossovers.
 pub(super) fn review(system: &System) -> Review {
+    advised(system, tiny_effort(system), 1)
+}
+
+/// For advice that depends on a close result.
+pub(super) fn precise_review(system: &System) -> Review {
     advised(system, small_effort(system), 1)
 }
 
 pub(super) fn with_alternatives(system: &System) -> Review {
-    advised(system, small_effort(system), MAX_CHANGES)
+    advised(system, tiny_effort(system), MAX_CHANGES)
+}
+
+pub(super) fn without_advice(system: &System) -> Review {
+    advised(system, tiny_effort(system), 0)
 }
 
 pub(super) fn advised(system: &System, effort: Effort, changes: usize) -> Review {
@@ -23,7 +32,7 @@ pub(super) fn advised(system: &System, effort: Effort, changes: usize) -> Review
 
 /// The verdicts of [`review`], without the runs for its advice and its table of components.
 pub(super) fn verdicts(system: &System) -> Vec<Verdict> {
-    Report::of(system, small_effort(system)).verdicts()
+    Report::of(system, tiny_effort(system)).verdicts()
 }
 
 /// Reads a fixture after replacing some of its text.
@@ -94,7 +103,7 @@ fn a_store_that_quorum_calls_overload_gets_priced_shards() {
     assert_says(&before.sections[0], "Add `shards`, because a quorum call");
     let after = edited("free-capacity", &[("replicas = 3", "replicas = 3\nshards = 2")]);
     assert_eq!(
-        Report::without_faults(&after, small_effort(&after)).verdicts()[0].outcome,
+        Report::without_faults(&after, tiny_effort(&after)).verdicts()[0].outcome,
         Outcome::Met
     );
 }
@@ -126,7 +135,7 @@ fn an_unreplicated_store_is_named_and_gets_a_standby() {
 
 #[test]
 fn an_unreplicated_component_that_requests_can_do_without_is_no_single_point_of_failure() {
-    let review = review(&fixture(
+    let review = without_advice(&fixture(
         "single-database",
         "[call.web.db]\noptional = true\ntimeout = '50 ms'",
     ));
@@ -159,10 +168,11 @@ fn a_redelivery_storm_is_named_and_ended() {
     let before = review(&fixture("redelivery-unnamed", ""));
     assert_advises(&before, "does not recover, because of redeliveries from jobs.", "Set ");
     let text = applied(&fixture_text("redelivery-unnamed"), &changes(&before)[0]);
-    let after = review(&system_analyser::read(&text).unwrap());
+    let after = without_advice(&system_analyser::read(&text).unwrap());
     assert!(after.verdicts.iter().all(|one| one.outcome == Outcome::Met));
     // Any failure to recover and any hidden dependency would outrank this.
-    assert_advises(&after, "db has only one replica", "");
+    let risk = headline(&after, "Worst risk");
+    assert!(risk.contains("db has only one replica"), "{risk}");
 }
 
 #[test]
@@ -193,7 +203,7 @@ fn of_two_free_cures_the_one_that_recovers_sooner_is_best() {
         app = { replicas = 2, concurrency = 8, latency = '20 ms', calls = 'db' }\n\
         db = { kind = 'store', replicas = 1, concurrency = 4, latency = { p50 = '240 ms', p99 = '720 ms' } }\n\
         [call]\nusers.proxy = { timeout = '2 s', attempts = 3 }\nproxy.app.timeout = '60 s'";
-    let table = review(&super::system("99% within 1.5 s", 10.0, components)).change_table();
+    let table = precise_review(&super::system("99% within 1.5 s", 10.0, components)).change_table();
     let said = table[1][3].replace('\u{202f}', " ");
     let seconds = said
         .split_once("recovers ")
@@ -224,7 +234,7 @@ fn a_change_that_breaks_an_slo_is_not_offered_even_if_no_other_works() {
     let components = "[component.api]\nkind = 'third party'\nconcurrency = 8\nlatency = '50 ms'\nerror_rate = '15%'\n\
         [call.users.api]\ntimeout = '1 s'\nattempts = 5";
     let change = headline(
-        &review(&super::system("99% within 1 s", 80.0, components)),
+        &precise_review(&super::system("99% within 1 s", 80.0, components)),
         "Best change",
     );
     assert!(
@@ -244,7 +254,7 @@ fn a_queue_that_misses_a_faults_slo_outranks_an_unreplicated_component() {
 
 #[test]
 fn capacity_is_sized_for_the_load_of_the_fault() {
-    let before = review(&fixture("spike-gets-no-capacity-advice", ""));
+    let before = precise_review(&fixture("spike-gets-no-capacity-advice", ""));
     assert_advises(&before, "8× its peak", "Set `shards = 3` on component.db");
     let after = edited(
         "spike-gets-no-capacity-advice",
@@ -324,7 +334,7 @@ fn waiting_for_a_pool_names_the_pool() {
 #[test]
 #[ignore = "slow: simulates retry storms"]
 fn a_retry_storm_is_cured_before_the_fault_that_starts_it() {
-    let review = review(&fixture("retry-storm-in-any-zone", ""));
+    let review = precise_review(&fixture("retry-storm-in-any-zone", ""));
     assert_advises(&review, "does not recover", "Set ");
     assert_eq!(changes(&review)[0]["can_stay_down"], false);
 }
@@ -374,7 +384,7 @@ fn a_slow_consumer_or_a_rare_route_gets_its_own_change() {
         [route]\nbrowse.share = '90%'\nping = { share = '10%', slo = '99% within 65 ms', entry = 'slow' }";
     for rest in [queue, route] {
         let system = super::system("99% within 1 s", 100.0, &format!("{web}\n{rest}"));
-        let said = headline(&review(&system), "Best change");
+        let said = headline(&precise_review(&system), "Best change");
         assert!(said.contains("the cost of making slow twice as fast"), "{said}");
     }
 }

@@ -1,6 +1,8 @@
 //! Tests that the advice does no harm to a healthy system, and agrees with the rest of the summary.
 
-use super::advice::{applied, assert_advises, best_settings, changes, headline, review, verdicts, with_alternatives};
+use super::advice::{
+    applied, assert_advises, best_settings, changes, headline, review, verdicts, with_alternatives, without_advice,
+};
 use super::verdicts::fixture_text;
 use serde_json::Value;
 use system_analyser::{Outcome, Review, read};
@@ -104,7 +106,7 @@ fn an_slo_that_errors_miss_says_so() {
         route.browse = { share = '80%', component.web.calls = [] }\nroute.buy.share = '20%'\n\
         component.web = { replicas = 2, latency = '5 ms', calls = 'cart' }\n\
         component.cart = { replicas = 2, latency = '5 ms', error_rate = '100%' }";
-    let said = headline(&review(&read(text).unwrap()), "Worst risk");
+    let said = headline(&without_advice(&read(text).unwrap()), "Worst risk");
     let cause = "100% of requests on route buy fail, mainly because of errors: cart has an `error_rate` of 100%.";
     assert!(said.contains(cause), "{said}");
 }

@@ -73,7 +73,7 @@ fn plain_run(system: &System) -> Vec<Count> {
 }
 
 /// The promises that a change doesn't keep.
-fn broken_promises(text: &str, change: &Value, was_met: &[bool], effort: f64) -> Vec<String> {
+fn broken_promises(text: &str, change: &Value, was_met: &[bool], today: &[Count], effort: f64) -> Vec<String> {
     let (before, after) = (read(text).unwrap(), read(&applied(text, change)).unwrap());
     let analyse = |seed: u64| Report::of(&after, Effort::of(&after, seed).times(effort));
     let mut broken = Vec::new();
@@ -106,8 +106,7 @@ fn broken_promises(text: &str, change: &Value, was_met: &[bool], effort: f64) ->
         broken.push("it does not recover".into());
     }
     // The formula misses an overload that comes from retries. Shedding one is allowed, if the change says so.
-    let today = plain_run(&before);
-    let sheds_openly = Count::sum(&today).share() < 0.5 && change["added_failures"] != json!([]);
+    let sheds_openly = Count::sum(today).share() < 0.5 && change["added_failures"] != json!([]);
     let is_overloaded = sheds_openly || !system_analyser::overload::Overload::all(&before).is_empty();
     for (r, (old, new)) in today.iter().zip(plain_run(&after)).enumerate() {
         let slo = before.routes.get(r).map_or(before.slo, |route| route.slo);
@@ -126,15 +125,16 @@ fn check_advice(text: &str, effort: f64, wanted: usize) -> (usize, Vec<String>) 
     let review = advised(&system, Effort::of(&system, 1).times(effort), wanted);
     let was_met = Vec::from_iter(review.verdicts.iter().map(|one| one.outcome == Outcome::Met));
     let (changes, mut broken) = (changes(&review), Vec::new());
+    let today = plain_run(&system);
     for change in &changes {
-        let promises = broken_promises(text, change, &was_met, effort).into_iter();
+        let promises = broken_promises(text, change, &was_met, &today, effort).into_iter();
         broken.extend(promises.map(|promise| format!("after {}, {promise}", change["text"])));
     }
     (changes.len(), broken)
 }
 
 /// `DSR_ONLY` selects one system by its number.
-fn follow_advice(systems: &impl Strategy<Value = String>, count: usize) {
+fn follow_advice(systems: &impl Strategy<Value = String>, count: usize, screening: f64) {
     let (mut runner, mut followed, mut wrong) = (TestRunner::deterministic(), 0, 0);
     let only = std::env::var("DSR_ONLY").ok();
     for n in 0..count {
@@ -144,7 +144,7 @@ fn follow_advice(systems: &impl Strategy<Value = String>, count: usize) {
         }
         // The search for the best change alone takes shortcuts, so it is checked too.
         let wanted = if n % 2 == 0 { MAX_CHANGES } else { 1 };
-        let (mut changes, mut broken) = check_advice(&text, SCREENING, wanted);
+        let (mut changes, mut broken) = check_advice(&text, screening, wanted);
         // Small runs are noisier than any that a user gets, so they only raise a suspicion.
         if !broken.is_empty() {
             println!("System {n} is checked again with the usual effort");
@@ -162,12 +162,16 @@ fn follow_advice(systems: &impl Strategy<Value = String>, count: usize) {
 
 #[test]
 fn the_advice_for_a_few_generated_systems_keeps_its_promises() {
-    follow_advice(&shops(), 3);
+    follow_advice(&shops(), 3, SCREENING / 4.0);
 }
 
 #[test]
 #[ignore = "nightly: follows the advice for 250 systems"]
 fn nightly_advice_keeps_its_promises() {
     let outages = losses().prop_map(|(text, _)| text);
-    follow_advice(&prop_oneof![4 => shops(), 1 => descriptions(), 1 => outages], 250);
+    follow_advice(
+        &prop_oneof![4 => shops(), 1 => descriptions(), 1 => outages],
+        250,
+        SCREENING,
+    );
 }

@@ -2,11 +2,11 @@
 
 use super::advice::edited;
 use super::verdicts::{assert_says, fixture, fixture_text};
-use super::{effort, system};
+use super::{effort, system, tiny_effort};
 use system_analyser::{Comparison, Depth, Row, System};
 
 fn compare(first: &System, second: &System) -> Comparison {
-    Comparison::of([first, second], effort(first).times(0.25), Depth::Quick, |_| {}, |_| {}).unwrap()
+    Comparison::of([first, second], tiny_effort(first), Depth::Quick, |_| {}, |_| {}).unwrap()
 }
 
 #[track_caller]

@@ -1,7 +1,7 @@
 //! Checks the analysis of rate limits, pools, parallelism, circuit breakers and standbys against closed forms and the
 //! simulation.
 
-use super::verdicts::{MET, MISSED, assert_says, downtime, report, small_report};
+use super::verdicts::{MET, MISSED, assert_says, downtime, report};
 use super::{effort, near, steady};
 use system_analyser::availability::{self, OUTAGE};
 use system_analyser::faults::FaultImpact;
@@ -162,7 +162,7 @@ fn a_standby_is_paid_for_and_shortens_each_outage_to_the_failover_time() {
     let failing_over = 0.01 * 0.99 * 90.0 / OUTAGE;
     near(downtime(&system), 0.01 * 0.01 + failing_over, 1e-6);
     near(availability::of(&system, &[0.0; 2]).failover, failing_over, 1e-6);
-    let [_, _, cost, _, faults, _] = small_report(&system);
+    let [_, _, cost, _, faults, _] = report(&system);
     assert_says(&cost, "Idle standbys account for $300");
     assert_says(&faults, "Failover: the primary of dep is down for 3 min.");
     assert_says(&faults, "A standby of dep takes over after 90 s");

@@ -1,21 +1,21 @@
 //! Tests that the summary blames what causes the downtime, and that the best change saves the most of it.
 
-use super::advice::{applied, assert_advises, best_settings, changes, headline, review, verdicts};
+use super::advice::{applied, assert_advises, best_settings, changes, headline, precise_review, review, verdicts};
 use super::losses::downtime;
 use super::verdicts::{fixture, fixture_text};
-use system_analyser::{Outcome, Review};
+use system_analyser::{Outcome, Review, System};
 
 const TARGET: &str = "availability = '99.9%'";
 const SINGLE_DB: &str = "component.db = { kind = 'store', replicas = 1, latency = '5 ms', availability = '99.99%' }";
 
-/// Reviews a system in which api calls db, which is a minor single point of failure, and then `other`.
-fn beside_a_single_database(top: &str, other: &str) -> Review {
+/// A system in which api calls db, which is a minor single point of failure, and then `other`.
+fn beside_a_single_database(top: &str, other: &str) -> System {
     let text = format!(
         "slo = '99% within 300 ms'\nload.rate = '100/s'\n{top}\n\
          component.api = {{ replicas = 2, concurrency = 8, latency = '5 ms', calls = ['db', 'other'] }}\n\
          {SINGLE_DB}\ncomponent.other = {{ {other} }}"
     );
-    review(&system_analyser::read(&text).unwrap())
+    system_analyser::read(&text).unwrap()
 }
 
 #[track_caller]
@@ -55,7 +55,7 @@ fn a_missing_timeout_is_named_and_set_whatever_the_callee() {
         // Without a target, the hang still costs more than the database does.
         (String::new(), "replicas = 3, latency = '5 ms'"),
     ] {
-        let review = beside_a_single_database(&top, other);
+        let review = review(&beside_a_single_database(&top, other));
         assert_line(&review, "Worst fault", "no `timeout` on call.api.other");
         assert_advises(&review, "other", "Set `timeout = \"100 ms\"` on call.api.other");
         assert!(!headline(&review, "Best change").contains("stay down"));
@@ -71,7 +71,7 @@ fn a_missing_timeout_is_named_and_set_whatever_the_callee() {
 fn a_change_that_saves_little_is_not_advised() {
     let required = "kind = 'third party', latency = '5 ms', availability = '99.5%'";
     assert_advises(
-        &beside_a_single_database(TARGET, required),
+        &review(&beside_a_single_database(TARGET, required)),
         "Outages of other",
         "None of the standard changes meets the availability target or saves many failed or late requests. To cut \
          downtime, look for a way to serve requests while other is down",
@@ -82,7 +82,7 @@ fn a_change_that_saves_little_is_not_advised() {
 fn errors_are_not_called_outages() {
     let flaky = "kind = 'third party', latency = '5 ms', error_rate = '0.3%', availability = '99.999%'";
     assert_advises(
-        &beside_a_single_database(TARGET, flaky),
+        &review(&beside_a_single_database(TARGET, flaky)),
         "Steady-state errors cause 2.2 h",
         "Set `attempts = 2` and `retry_budget = \"10%\"` on call.api.other",
     );
@@ -90,9 +90,9 @@ fn errors_are_not_called_outages() {
 
 #[test]
 fn one_change_meets_both_the_latency_and_the_availability_target() {
-    let review = beside_a_single_database(TARGET, "replicas = 3, latency = { p50 = '20 ms', p99 = '450 ms' }");
+    let system = beside_a_single_database(TARGET, "replicas = 3, latency = { p50 = '20 ms', p99 = '450 ms' }");
     assert_line(
-        &review,
+        &precise_review(&system),
         "Best change",
         "meets the SLO for all requests and the availability target",
     );

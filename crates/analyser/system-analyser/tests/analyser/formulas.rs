@@ -9,7 +9,7 @@ use system_analyser::parameters::{Affects, Tunable};
 use system_analyser::recovery::Recovery;
 use system_analyser::sensitivity::{Size, nearest};
 use system_analyser::steady_state::SteadyState;
-use system_analyser::{Effort, System, flow};
+use system_analyser::{Effort, Outcome, Report, System, flow};
 
 /// A frontend with negligible service time.
 fn front(calls: &str) -> String {
@@ -209,14 +209,12 @@ fn a_crossover_matches_the_formula() {
 fn a_result_within_sampling_noise_has_no_verdict() {
     let verdict = |slo| {
         let system = system(slo, 100.0, &other("a", ""));
-        SteadyState::of(&system, super::small_effort(&system))
-            .on_time
-            .reaches(0.99)
+        Report::without_faults(&system, super::small_effort(&system)).verdicts()[0].outcome
     };
     // The true share is 99 % within 46.05 ms.
     assert_eq!(
         ["99 % within 44 ms", "99 % within 46.05 ms", "99 % within 48 ms"].map(verdict),
-        [Some(false), None, Some(true)]
+        [Outcome::Missed, Outcome::TooClose, Outcome::Met]
     );
 }
 

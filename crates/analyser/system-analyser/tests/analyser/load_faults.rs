@@ -1,10 +1,10 @@
 //! Checks what the report says about load faults and fault SLOs against fluid models and closed forms.
 
-use super::verdicts::{assert_says, inject, small_report};
+use super::verdicts::{assert_says, fault_review, inject, report};
 use super::{effort, near};
 use system_analyser::faults::{Backlog, Drain, FaultImpact};
 use system_analyser::parameters::Tunable;
-use system_analyser::{Effort, Outcome, Report, Scope, System, Verdict};
+use system_analyser::{Effort, Outcome, System, Verdict};
 
 /// A service that can handle 200 requests/s and receives 100.
 fn half_busy(web: &str, fault: &str) -> System {
@@ -19,9 +19,8 @@ fn half_busy(web: &str, fault: &str) -> System {
     .unwrap()
 }
 
-fn fault_verdict(system: &System, effort: Effort) -> Verdict {
-    let all = Report::of(system, effort).verdicts();
-    all.into_iter().find(|one| one.scope == Scope::Fault).unwrap()
+fn fault_verdict(system: &System) -> Verdict {
+    fault_review(system, effort(system)).review.verdicts.remove(0)
 }
 
 #[test]
@@ -59,7 +58,7 @@ fn an_autoscaler_is_watched_until_it_has_acted() {
     let scaled = inject(&system, 1).effects.scaled[0];
     // One measurement, the delay and the start-up time, rounded up to a slice of 15 s.
     assert!((165.0..=180.0).contains(&scaled.after), "{scaled:?}");
-    let faults = &small_report(&system)[4];
+    let faults = &report(&system)[4];
     assert_says(faults, "That load is 2× the capacity of web before autoscaling");
     assert_says(faults, "grows web from 2 to 6 replicas, its maximum");
 }
@@ -67,7 +66,7 @@ fn an_autoscaler_is_watched_until_it_has_acted() {
 #[test]
 fn an_autoscaler_that_can_never_act_says_why() {
     let system = half_busy("autoscale = { target = '95%', max = 6 },", "kind = 'spike', factor = 3");
-    let sections = small_report(&system);
+    let sections = report(&system);
     assert_says(&sections[2], "Load can never trigger the autoscaler of web");
     assert_says(&sections[4], "adds no replicas to web. Load can never trigger");
 }
@@ -79,7 +78,7 @@ fn a_fault_slo_is_judged_on_the_requests_that_arrive_during_the_fault() {
     for (target, expected) in [("90%", Outcome::Met), ("95%", Outcome::Missed)] {
         let fault = format!(r#"component = "web", kind = "slow", factor = 2, slo = "{target} within 200 ms""#);
         let system = half_busy("", &fault).with("component.web.concurrency", 100.0);
-        let verdict = fault_verdict(&system, effort(&system));
+        let verdict = fault_verdict(&system);
         let (low, high) = verdict.interval.unwrap();
         assert!(
             verdict.outcome == expected && (low..high).contains(&on_time),
@@ -106,7 +105,7 @@ fn the_interval_for_a_fault_covers_the_true_rate_on_nearly_every_seed() {
 fn a_fault_slo_is_missed_if_the_system_is_overloaded_without_the_fault() {
     let fault = r#"kind = "spike", factor = 1.001, duration = "5 s", slo = "90% within 30 s""#;
     let system = half_busy("", fault).with("load.rate", 202.0);
-    assert_eq!(fault_verdict(&system, effort(&system)).outcome, Outcome::Missed);
+    assert_eq!(fault_verdict(&system).outcome, Outcome::Missed);
 }
 
 #[test]

@@ -1,6 +1,6 @@
 //! Tests that verdicts describe the state that a system settles in, however slowly it gets there.
 
-use super::advice::{assert_advises, edited, headline, review, verdicts};
+use super::advice::{assert_advises, edited, headline, precise_review, review, verdicts};
 use super::verdicts::{assert_says, fixture, fixture_text};
 use system_analyser::Outcome::{self, Inconclusive, Met, Missed};
 use system_analyser::{Effort, Mark, Report, Verdict};
@@ -20,7 +20,7 @@ fn a_slight_overload_misses_the_slo_unless_a_full_queue_is_short_enough() {
     ] {
         let text = fixture_text("deep-queue-hides-overload").replace("queue_limit = 4096", shedding);
         let system = system_analyser::read(&text).unwrap();
-        let verdict = Report::without_faults(&system, super::small_effort(&system))
+        let verdict = Report::without_faults(&system, super::tiny_effort(&system))
             .verdicts()
             .remove(0);
         assert_eq!(verdict.outcome, outcome, "{shedding}");
@@ -58,7 +58,7 @@ fn a_backlog_that_outgrows_the_longest_run_is_inconclusive() {
 #[test]
 fn a_large_burst_does_not_hide_a_quota_that_retries_exceed() {
     // Of the 100 calls/s that the quota admits, 90 succeed.
-    let review = review(&fixture("burst-hides-exceeded-quota", ""));
+    let review = precise_review(&fixture("burst-hides-exceeded-quota", ""));
     assert_eq!(outcomes(&review.verdicts), [Missed]);
     super::near(review.verdicts[0].measured.unwrap(), 90.0 / 95.0, 0.015);
     assert_says(&review.sections[0], "counting repeated calls, geo receives");
@@ -78,7 +78,7 @@ fn a_bucket_that_refills_at_peak_load_still_absorbs_a_spike() {
 #[test]
 #[ignore = "slow: simulates a growing backlog for each change"]
 fn users_who_only_enqueue_are_not_blamed_for_the_backlog() {
-    let review = review(&fixture("queue-backlog-blamed-on-users", ""));
+    let review = precise_review(&fixture("queue-backlog-blamed-on-users", ""));
     assert_eq!(outcomes(&review.verdicts), [Met, Missed]);
     assert!(headline(&review, "Best change").starts_with("Set `rate_limit"));
 }

@@ -1,8 +1,8 @@
 //! Tests that availability follows the simulated loss of a zone, a replica or a cache.
 
-use super::advice::{advised, assert_advises, best_settings, edited, headline, review};
-use super::near;
+use super::advice::{advised, assert_advises, best_settings, edited, headline, review, without_advice};
 use super::verdicts::{MET, MISSED, assert_says, fixture};
+use super::{near, small_effort, tiny_effort};
 use system_analyser::parameters::Tunable;
 use system_analyser::{Effort, Outcome, Report, Scope, System, Verdict};
 
@@ -12,7 +12,12 @@ const FAULT: &str = "[fault.outage]\nkind = \"down\"\nshared = \"zone\"\nduratio
 const NO_ZONES: (&str, &str) = ("[shared.zone]\ncount = 3", "");
 
 fn report(system: &System) -> Report<'_> {
-    Report::of(system, super::effort(system).times(0.25))
+    Report::of(system, tiny_effort(system))
+}
+
+/// For a figure that depends on how fast a backlog grows.
+fn precise_report(system: &System) -> Report<'_> {
+    Report::of(system, small_effort(system))
 }
 
 pub(super) fn downtime(verdicts: &[Verdict]) -> (f64, Outcome) {
@@ -54,7 +59,7 @@ fn a_sound_three_zone_system_stays_met() {
 #[test]
 fn a_cache_counts_only_if_its_backend_cannot_do_without_it() {
     let system = fixture("essential-cache-counted-as-optional", "");
-    let essential = report(&system);
+    let essential = precise_report(&system);
     // Every read waits in the database's backlog until it times out.
     near(downtime(&essential.verdicts()).0, 0.001, 0.02);
     let [.., availability] = essential.sections();
@@ -68,7 +73,7 @@ fn a_cache_counts_only_if_its_backend_cannot_do_without_it() {
 
 #[test]
 fn the_loss_of_one_replica_counts_undeclared_and_the_summary_names_each_target() {
-    let review = review(&edited(ZONES, &[NO_ZONES, (FAULT, "")]));
+    let review = without_advice(&edited(ZONES, &[NO_ZONES, (FAULT, "")]));
     near(downtime(&review.verdicts).0, 0.003, 0.01);
     let verdicts = [0, 1].map(|i| (review.summary[i].label, review.summary[i].finding.mark));
     assert_eq!(verdicts, [("Latency", MET), ("Availability", MISSED)]);
@@ -93,7 +98,7 @@ fn losses_that_were_not_simulated_count_at_their_worst() {
     // The zones, api and db could cost 0.3%, 0.6% and 0.3%. Only their sum breaks a 99% target.
     for (target, expected) in [("99%", Outcome::Inconclusive), ("98%", Outcome::Met)] {
         let system = edited(ZONES, &[("99.99%", target)]);
-        let report = Report::without_faults(&system, super::effort(&system).times(0.25));
+        let report = Report::without_faults(&system, small_effort(&system));
         let (down, outcome) = downtime(&report.verdicts());
         near(down, 0.012, 0.01);
         assert_eq!(outcome, expected);
@@ -188,7 +193,7 @@ fn a_second_replica_is_advised_with_the_timeout_that_it_needs() {
 fn the_summary_names_a_rare_call_that_hangs_beside_a_single_point_of_failure() {
     let single = ("replicas = 3", "replicas = 1\navailability = '99.8%'");
     let said = headline(
-        &review(&edited("rare-call-fills-the-workers", &[single])),
+        &without_advice(&edited("rare-call-fills-the-workers", &[single])),
         "Worst fault",
     );
     assert!(
@@ -274,7 +279,7 @@ fn a_stalled_queue_is_the_risk_and_misses_its_slo_if_that_spends_the_error_budge
              [call]\napi.jobs = {{ timeout = '100 ms', attempts = 2 }}\nworker.vendor.timeout = '1 s'"
         );
         let system = super::system("99% within 500 ms", 5.0, &tables);
-        let review = advised(&system, super::small_effort(&system), 0);
+        let review = without_advice(&system);
         assert_eq!(review.verdicts[1].outcome, outcome);
         near(review.verdicts[1].measured.unwrap(), on_time, 0.001);
         assert!(headline(&review, "Worst risk").starts_with("If vendor is down"));
@@ -296,12 +301,12 @@ fn one_worker(worker: &str) -> system_analyser::System {
 fn items_are_late_until_an_outages_backlog_has_drained() {
     // An hour's backlog takes 0.8 ÷ 0.2 = 4 hours to drain.
     let cheap = one_worker("availability = '99.9%', price = '$10 a month'");
-    let verdict = &report(&cheap).verdicts()[1];
+    let verdict = &precise_report(&cheap).verdicts()[1];
     near(1.0 - verdict.measured.unwrap(), 0.005, 0.1);
     assert_eq!(verdict.outcome, Outcome::Missed);
 
     let dependable = one_worker("availability = '99.99%', price = '$20 a month'");
-    let (effort, depth) = (super::effort(&cheap).times(0.25), system_analyser::Depth::Quick);
+    let (effort, depth) = (tiny_effort(&cheap), system_analyser::Depth::Quick);
     let comparison = system_analyser::Comparison::of([&cheap, &dependable], effort, depth, |_| {}, |_| {});
     assert_says(&comparison.unwrap().ranking, "(the second) is ahead");
 }
@@ -330,7 +335,7 @@ fn an_autoscaler_prevents_a_backlog_only_if_it_acts_in_time() {
             "backlog-in-a-long-outage",
             &[("price", &format!("autoscale = {{ {scaling}, price"))],
         );
-        let [.., faults, _] = report(&system).sections();
+        let [.., faults, _] = precise_report(&system).sections();
         match expected {
             Some(wait) => assert_says(&faults, &format!("items in jobs wait for up to {wait}")),
             None => assert!(faults.findings.iter().all(|one| !one.text.contains("Long outage"))),
@@ -373,7 +378,7 @@ fn an_extra_replica_of_a_caller_hides_no_zone() {
         STORM,
         &[("replicas = 3\nconcurrency = 200", "replicas = 4\nconcurrency = 200")],
     );
-    let (down, outcome) = downtime(&report(&system).verdicts());
+    let (down, outcome) = downtime(&precise_report(&system).verdicts());
     near(down, 0.003, 0.05);
     assert_eq!(outcome, Outcome::Missed);
 }
@@ -386,7 +391,7 @@ fn a_storm_that_stops_the_run_is_never_met() {
         let retries = "attempts = 10\nbackoff = '0 s'\n[call.users.api]\nattempts = 5\ntimeout = '3 s'";
         let edits = [("= 200", "= 5000"), ("concurrency = 4", &db), ("attempts = 3", retries)];
         let system = edited(STORM, &edits);
-        let report = report(&system);
+        let report = precise_report(&system);
         let [.., section] = report.sections();
         (downtime(&report.verdicts()), section)
     };
@@ -413,7 +418,7 @@ fn a_backlog_that_drains_elsewhere_does_not_shorten_an_outage() {
         db = { kind = 'store', concurrency = 1, queue_limit = 2, latency = '100 ms', availability = '100%' }\n\
         audit = { replicas = 1, concurrency = 4, latency = '72 ms', calls = 'log' }\n\
         log = { kind = 'store', latency = '1 ms', detection_time = '20 s' }";
-    let (down, outcome) = downtime(&report(&system_analyser::read(text).unwrap()).verdicts());
+    let (down, outcome) = downtime(&precise_report(&system_analyser::read(text).unwrap()).verdicts());
     near(down, 0.45 * 0.001, 0.15);
     assert_eq!(outcome, Outcome::Missed);
 }

@@ -68,6 +68,11 @@ fn small_effort(system: &System) -> Effort {
     effort(system).times(0.25)
 }
 
+/// For what an analysis says and advises about a clear case. It scales most systems down, and its figures are noisy.
+fn tiny_effort(system: &System) -> Effort {
+    small_effort(system).times(0.25)
+}
+
 fn steady(system: &System) -> SteadyState {
     SteadyState::of(system, effort(system))
 }

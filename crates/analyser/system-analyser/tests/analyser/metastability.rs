@@ -1,9 +1,9 @@
 //! Tests recovery by route, collapses without a fault, and the evidence for blaming retries.
 
-use super::advice::{edited, review};
+use super::advice::{edited, precise_review, without_advice};
 use super::output::{document, number};
 use super::verdicts::{assert_says, fixture, inject};
-use super::{effort, small_effort, system};
+use super::{effort, system, tiny_effort};
 use system_analyser::parameters::Tunable;
 use system_analyser::recovery::{Recovery, Subject};
 use system_analyser::steady_state::SteadyState;
@@ -60,7 +60,7 @@ fn stuck_route(fault_slo: &str) -> System {
 
 #[test]
 fn the_summary_names_the_route_the_cause_and_a_fix() {
-    let review = review(&stuck_route(""));
+    let review = precise_review(&stuck_route(""));
     let [.., risk, change] = &review.summary[..] else {
         panic!()
     };
@@ -78,7 +78,7 @@ fn the_summary_names_the_route_the_cause_and_a_fix() {
 
 #[test]
 fn a_route_that_misses_a_pooled_fault_slo_gets_only_a_warning() {
-    let review = review(&stuck_route("slo = \"70% within 1 s\""));
+    let review = without_advice(&stuck_route("slo = \"70% within 1 s\""));
     assert_eq!(review.verdicts.last().unwrap().outcome, Outcome::Met);
     assert!(
         matches!(&review.warnings[..], [only] if only.starts_with("Route checkout during “hang”")),
@@ -154,7 +154,7 @@ fn the_system_that_recovers_is_ahead() {
     let key = "route.checkout.call.web.payments.attempts";
     let comparison = Comparison::of(
         [&broken, &broken.with(key, 1.0)],
-        small_effort(&broken),
+        tiny_effort(&broken),
         Depth::Quick,
         |_| {},
         |_| {},

@@ -1,5 +1,6 @@
 //! Tests the table of components, the charts, the diagrams, and the Markdown and JSON documents.
 
+use super::advice::{advised, without_advice};
 use super::{effort, near, small_effort, system};
 use pulldown_cmark::{Event, Options, Parser, Tag};
 use serde_json::{Value, json};
@@ -7,12 +8,8 @@ use system_analyser::{Depth, Page, Review, System};
 
 const ROUTES: &str = include_str!("../systems/routes-diagram.toml");
 
-pub(super) fn review(system: &System) -> Review {
-    Review::of(system, small_effort(system), Depth::Quick, |_| {}, |_| {})
-}
-
 pub(super) fn document(system: &System) -> Value {
-    serde_json::from_str(&review(system).json()).unwrap()
+    serde_json::from_str(&advised(system, small_effort(system), 0).json()).unwrap()
 }
 
 pub(super) fn number(value: &Value) -> f64 {
@@ -171,7 +168,7 @@ fn names_stay_text_in_markdown() {
 
 #[test]
 fn diagrams_show_routes_async_calls_and_standbys() {
-    let markdown = review(&system_analyser::read(ROUTES).unwrap()).markdown();
+    let markdown = without_advice(&system_analyser::read(ROUTES).unwrap()).markdown();
     for line in [
         "users -.->|\"for browse and buy\"| c0",
         "users -.->|\"for manage\"| c1",
@@ -232,7 +229,7 @@ fn the_table_agrees_with_a_custom_fault_of_the_duration_that_it_states() {
 fn a_name_mentions_nobody_and_a_repeated_fault_is_reported_once() {
     let components = "[component.'@acme/cart#12']\nreplicas = 1\nlatency = '5 ms'\n\
         [fault.hang]\ncomponent = '@acme/cart#12'\nkind = 'frozen'\nduration = '10 s'";
-    let markdown = review(&system("99% within 1 s", 20.0, components)).markdown();
+    let markdown = without_advice(&system("99% within 1 s", 20.0, components)).markdown();
     let prose: String = markdown.split("```").step_by(2).collect();
     assert!(
         prose.contains("acme/cart") && !prose.contains("@acme") && !prose.contains("#12"),

@@ -4,7 +4,7 @@ use super::near;
 use super::verdicts::{MET, MISSED, assert_says, downtime, fixture, report, web_calling};
 use system_analyser::overload::Overload;
 use system_analyser::parameters::Tunable;
-use system_analyser::{Mark, against};
+use system_analyser::{Mark, Report, against};
 
 #[test]
 fn overload_misses_the_slo_and_reports_the_growth_of_the_backlog() {
@@ -49,7 +49,8 @@ fn overload_is_found_behind_a_timeout_a_cache_and_a_quorum() {
             "That requires 4.5 workers, and it has 3. The backlog grows by about 100 requests/s",
         ),
     ] {
-        let [slo, .., availability] = report(&web_calling(rest));
+        let system = web_calling(rest);
+        let [slo, .., availability] = Report::of(&system, super::effort(&system)).sections();
         assert_eq!([slo.findings[0].mark, availability.findings[0].mark], [MISSED; 2]);
         assert_says(&slo, expected);
         assert_says(&availability, "Under sustained overload, availability is 0%.");

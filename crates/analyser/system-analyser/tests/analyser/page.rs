@@ -89,16 +89,15 @@ fn every_key_has_a_field_and_every_choice_parses() {
     // The parser lists a table's valid keys when an unknown key resembles none of them.
     for text in EXAMPLES.map(|(_, text)| format!("{text}\n[fault.f]\ncomponent = \"x\"\n")) {
         for group in &list(&look(&text, Value::Null)["form"]["groups"])[1..] {
-            let path = [list(&group["path"]), &[json!("zzzzzzzz")]].concat();
-            let seen = look(&text, json!({"set": {"path": path, "to": "1"}}));
-            let (_, words) = seen["mistake"]["what"]
-                .as_str()
-                .unwrap()
-                .split_once("; expected one of: ")
-                .unwrap();
+            let path = Vec::from_iter(list(&group["path"]).iter().map(|name| name.as_str().unwrap()));
+            let mut document: toml_edit::DocumentMut = text.parse().unwrap();
+            let table = path.iter().fold(document.as_item_mut(), |table, name| &mut table[name]);
+            table["zzzzzzzz"] = toml_edit::value(1);
+            let mistake = read(&document.to_string()).unwrap_err();
+            let (_, words) = mistake.what.split_once("; expected one of: ").unwrap();
             // A fault shows only the keys of its kind, a route's tables have their own groups, and its calls
             // share their connections.
-            let is_shown = |word: &&str| match path[0].as_str().unwrap() {
+            let is_shown = |word: &&str| match path[0] {
                 "fault" => system_analyser::read::fault::keys_of(field_value(group, "kind")).contains(word),
                 "route" => !["component", "call"].contains(word) && !CONNECTION_KEYS.contains(word),
                 _ => true,

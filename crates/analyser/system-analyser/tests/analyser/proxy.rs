@@ -1,9 +1,9 @@
 //! Tests cancellation, ejection and refused connections against a real nginx's measurements, and without a proxy.
 
-use super::advice::{edited, headline, review};
+use super::advice::{advised, edited, headline, without_advice};
 use super::responses::{mean, results};
 use super::verdicts::{downtime, fixture_text, inject};
-use super::{near, steady, system};
+use super::{near, small_effort, steady, system};
 use system_analyser::faults::FaultImpact;
 use system_analyser::read;
 use system_analyser::recovery::Recovery;
@@ -38,7 +38,10 @@ fn a_killed_server_fails_no_request_and_only_a_hung_one_is_the_worst_fault() {
         )),
         0.0
     );
-    let worst = |edits| headline(&review(&edited("nginx", edits)), "Worst fault");
+    let worst = |edits| {
+        let system = edited("nginx", edits);
+        headline(&advised(&system, small_effort(&system), 0), "Worst fault")
+    };
     assert!(!worst(&[]).contains("replicas of app"));
     let said = worst(&[(CANCELS, ""), (", eject_after = 1, when_down = \"refuses\"", "")]);
     assert!(
@@ -249,7 +252,10 @@ fn a_redelivery_delay_spares_the_consumer_but_makes_items_late() {
 
 #[test]
 fn a_queue_can_be_priced_per_request() {
-    let cost = headline(&review(&queue("price = '$0.40 per million requests'", "")), "Cost");
+    let cost = headline(
+        &without_advice(&queue("price = '$0.40 per million requests'", "")),
+        "Cost",
+    );
     assert!(
         cost.starts_with("$10.51 a month.") && cost.contains("peak_to_mean") && !cost.contains("replica"),
         "{cost}"

@@ -1,10 +1,10 @@
 //! Tests that a retry, a hedged request or a redelivery is the same request as the first attempt.
 
-use super::verdicts::{downtime, fixture, inject};
+use super::verdicts::{downtime, fault_review, fixture, inject};
 use super::{effort, near, steady, system};
 use system_analyser::faults::FaultImpact;
 use system_analyser::run::{Count, Plan, Run, Scale};
-use system_analyser::{Outcome, Report, System};
+use system_analyser::{Outcome, System};
 
 /// Users make four attempts at `web`, which calls `callee`.
 fn retried(per_s: f64, callee: &str, tables: &str) -> System {
@@ -29,7 +29,7 @@ fn calls_per_request(system: &System, component: usize) -> f64 {
 #[test]
 fn a_retry_does_not_turn_a_miss_into_a_hit() {
     let system = fixture("retry-turns-miss-into-hit", "");
-    let verdict = Report::of(&system, effort(&system)).verdicts().pop().unwrap();
+    let verdict = fault_review(&system, effort(&system)).review.verdicts.pop().unwrap();
     near(verdict.measured.unwrap(), 0.5, 0.03);
     assert_eq!(verdict.outcome, Outcome::Missed);
 }

@@ -1,8 +1,9 @@
 //! Simulating a fault's responses, and reporting on them.
 
-use super::{near, small_effort};
+use super::verdicts::fault_review;
+use super::{near, small_effort, tiny_effort};
 use serde_json::Value;
-use system_analyser::{Depth, EXAMPLES, FaultReview, NamedFault, Review, read};
+use system_analyser::{Depth, EXAMPLES, Effort, FaultReview, Review, System, read};
 
 pub(super) fn example() -> &'static str {
     EXAMPLES.iter().find(|(name, _)| *name == "rollback").unwrap().1
@@ -13,15 +14,18 @@ pub(super) fn storm() -> &'static str {
     example().split_once("[[").unwrap().0
 }
 
-fn review(text: &str) -> FaultReview {
+fn review(text: &str, effort: fn(&System) -> Effort) -> FaultReview {
     let system = read(text).unwrap();
-    let fault = NamedFault::find(&system, &system.faults[0].name).unwrap();
-    FaultReview::of(&system, &fault, small_effort(&system), |_| {})
+    fault_review(&system, effort(&system))
 }
 
 /// The results, starting with doing nothing, and the text of all findings.
 pub(super) fn results(text: &str) -> (Vec<Value>, String) {
-    let json: Value = serde_json::from_str(&review(text).json()).unwrap();
+    results_with(text, tiny_effort)
+}
+
+fn results_with(text: &str, effort: fn(&System) -> Effort) -> (Vec<Value>, String) {
+    let json: Value = serde_json::from_str(&review(text, effort).json()).unwrap();
     let results = json["faults"][0]["responses"]["results"].as_array().cloned();
     (
         results.unwrap_or_default(),
@@ -173,7 +177,10 @@ fn a_response_says_where_it_differs_from_a_real_one() {
     let restarts = ["'ads'"; 50].join(",");
     let action =
         format!("response.'doing nothing' = {{ at = '1 s', restart = [{restarts}], component.ads.replicas = 2 }}");
-    let review = review(&errors("5 s", &action).replace("ads = { ", "ads = { kind = 'store', "));
+    let review = review(
+        &errors("5 s", &action).replace("ads = { ", "ads = { kind = 'store', "),
+        small_effort,
+    );
     let text = review.markdown();
     assert!(
         text.contains("Restarting ads doesn't end the fault") && text.contains("have all its data"),
@@ -229,10 +236,11 @@ fn responses_change_no_other_result_and_follow_their_own_fault() {
 
 #[test]
 fn a_failed_response_says_where_the_backlog_is_and_whether_the_fault_came_back() {
-    let (_, text) = results(&format!(
+    let system = format!(
         "{}response.relapse = [{{ name = 'a', at = '10 s', end_fault = true }}, {{ at = '20 s', undo = 'a' }}]",
         storm().replace("5 min", "30 s")
-    ));
+    );
+    let (_, text) = results_with(&system, small_effort);
     let (_, relapse) = text.split_once("Response “relapse”").unwrap();
     for expected in [
         "The fault comes back, and the system does not recover",
@@ -245,7 +253,7 @@ fn a_failed_response_says_where_the_backlog_is_and_whether_the_fault_came_back()
 
 #[test]
 fn a_storm_with_a_bounded_backlog_has_the_same_verdict_as_in_the_faults_own_report() {
-    let (all, text) = results(
+    let (all, text) = results_with(
         "slo = '99% within 1 s'\nload.rate = '20/s'\n\
          call.users.web = { timeout = '30 s', attempts = 3, backoff = '0 s' }\n\
          call.web.db = { timeout = '1 s', attempts = 20, backoff = '0 s' }\n[component]\n\
@@ -253,6 +261,7 @@ fn a_storm_with_a_bounded_backlog_has_the_same_verdict_as_in_the_faults_own_repo
          db = { replicas = 1, concurrency = 4, queue_limit = 200, latency = { mean = '50 ms' } }\n\
          [fault.f]\ncomponent = 'db'\nkind = 'slow'\nfactor = 10\nduration = '5 min'\n\
          response.fix = { at = '30 s', end_fault = true }",
+        small_effort,
     );
     assert_eq!(outcomes(&all), ["retry_storm"; 2], "{text}");
     assert_eq!(text.matches("etries keep the system overloaded").count(), 3, "{text}");
@@ -265,7 +274,10 @@ fn a_storm_with_a_bounded_backlog_has_the_same_verdict_as_in_the_faults_own_repo
 
 #[test]
 fn a_range_of_failures_does_not_exceed_the_total() {
-    let (all, text) = results(&errors("1 h", "response.restart = { at = '10 s', restart = 'ads' }"));
+    let (all, text) = results_with(
+        &errors("1 h", "response.restart = { at = '10 s', restart = 'ads' }"),
+        small_effort,
+    );
     let (counts, _) = text.split_once(". Of ").unwrap().1.split_once(" fail").unwrap();
     let counts = counts.replace(',', "");
     let numbers = Vec::from_iter(

@@ -1,6 +1,6 @@
 //! Checks the analysis of systems with routes against closed forms and the simulation.
 
-use super::verdicts::{assert_says, report};
+use super::verdicts::{assert_says, fault_review, report};
 use super::{effort, near, steady};
 use system_analyser::{Mark, Outcome, Report, Scope, System, Verdict, availability, flow};
 
@@ -121,8 +121,8 @@ fn a_hang_that_takes_another_routes_workers_is_flagged_until_a_bulkhead_contains
 #[test]
 fn a_fault_with_the_routes_own_slos_has_a_verdict_for_each() {
     let system = shop(r#"fault.outage = { component = "payment", kind = "failing", slo = true }"#);
-    let all = Report::of(&system, effort(&system)).verdicts();
-    let during: Vec<_> = all[2..].iter().map(|one| (one.label(), one.outcome)).collect();
+    let all = fault_review(&system, effort(&system)).review.verdicts;
+    let during: Vec<_> = all.iter().map(|one| (one.label(), one.outcome)).collect();
     assert_eq!(
         during,
         [

@@ -1,8 +1,9 @@
 //! Running one fault on its own.
 
-use super::{small_effort, system};
+use super::advice::without_advice;
+use super::{system, tiny_effort};
 use serde_json::Value;
-use system_analyser::{Depth, FaultReview, NamedFault, Review, System};
+use system_analyser::{FaultReview, NamedFault, System};
 
 fn shop() -> System {
     let components = r#"
@@ -29,13 +30,13 @@ fn shop() -> System {
 
 fn alone(system: &System, name: &str) -> Value {
     let fault = NamedFault::find(system, name).unwrap();
-    serde_json::from_str(&FaultReview::of(system, &fault, small_effort(system), |_| {}).json()).unwrap()
+    serde_json::from_str(&FaultReview::of(system, &fault, tiny_effort(system), |_| {}).json()).unwrap()
 }
 
 #[test]
 fn a_fault_has_the_same_results_alone_as_in_the_full_report() {
     let system = shop();
-    let full = Review::of(&system, small_effort(&system), Depth::Quick, |_| {}, |_| {});
+    let full = without_advice(&system);
     let full: Value = serde_json::from_str(&full.json()).unwrap();
     for name in ["errors", "db:frozen"] {
         let alone = alone(&system, name);

@@ -1,7 +1,7 @@
 //! Figures mean what their sources mean by them: a daily total is an average, and a provider's SLA covers the service.
 
 use super::verdicts::downtime;
-use super::{near, small_effort, system};
+use super::{near, system, tiny_effort};
 use system_analyser::parameters::Tunable;
 use system_analyser::{Outcome, Report, flow, read};
 
@@ -60,7 +60,7 @@ fn an_availability_without_replicas_is_that_of_the_whole_service() {
     assert!(downtime(&with("kind = 'store', replicas = 3")) < 1e-6);
     let mut managed = with("kind = 'store'");
     managed.availability_target = Some(0.9999);
-    let verdict = &Report::of(&managed, small_effort(&managed).times(0.25)).verdicts()[1];
+    let verdict = &Report::of(&managed, tiny_effort(&managed)).verdicts()[1];
     assert_eq!(verdict.outcome, Outcome::Missed);
     near(1.0 - verdict.measured.unwrap(), 0.0005, 0.01);
 }

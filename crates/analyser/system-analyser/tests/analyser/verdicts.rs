@@ -1,12 +1,12 @@
 //! Regression tests for systems that invite a misleading verdict. Each expected value is derived independently.
 
-use super::{near, system};
+use super::{effort, near, system, tiny_effort};
 use system_analyser::description::{Fault, FaultKind, FaultTarget};
 use system_analyser::faults::FaultImpact;
 use system_analyser::parameters::Tunable;
 use system_analyser::recovery::Recovery;
 use system_analyser::steady_state::SteadyState;
-use system_analyser::{Effort, Mark, Report, Section, System, availability};
+use system_analyser::{Effort, FaultReview, Mark, NamedFault, Report, Section, System, availability};
 
 pub(super) const MET: Option<Mark> = Some(Mark::Good("MET"));
 pub(super) const MISSED: Option<Mark> = Some(Mark::Bad("MISSED"));
@@ -22,12 +22,13 @@ pub(super) fn fixture_text(name: &str) -> String {
 }
 
 pub(super) fn report(system: &System) -> [Section; 6] {
-    Report::of(system, super::effort(system)).sections()
+    Report::of(system, tiny_effort(system)).sections()
 }
 
-/// Like [`report`], in a quarter of the time.
-pub(super) fn small_report(system: &System) -> [Section; 6] {
-    Report::of(system, super::small_effort(system)).sections()
+/// Reviews the first custom fault, without the automatic ones.
+pub(super) fn fault_review(system: &System, effort: Effort) -> FaultReview {
+    let fault = NamedFault::find(system, &system.faults[0].name).unwrap();
+    FaultReview::of(system, &fault, effort, |_| {})
 }
 
 pub(super) fn inject(system: &System, seed: u64) -> FaultImpact {
@@ -102,9 +103,9 @@ fn a_backlog_that_drains_into_another_recovers() {
 fn drain_time_is_backlog_over_headroom_and_the_queue_slo_is_reported() {
     let system = fixture("stalled-consumer", "");
     near(recovery_time(&system, 2), 900.0 * (1_800.0 - 60.0) / 100.0, 0.07);
-    let faults = &report(&system)[4];
-    assert_says(faults, "wait for up to 30 min, over its 60 s target");
-    assert_says(faults, "recovery takes about 4.");
+    let review = fault_review(&system, effort(&system));
+    assert_says(review.section(), "wait for up to 30 min, over its 60 s target");
+    assert_says(review.section(), "recovery takes about 4.");
 }
 
 #[test]
@@ -185,7 +186,7 @@ fn there_is_no_circuit_breaker_by_default() {
 #[test]
 fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
     let system = fixture("optional-redis", "");
-    let [.., faults, availability] = small_report(&system);
+    let [.., faults, availability] = report(&system);
     assert_says(&faults, "Recovery: redis is frozen");
     assert_says(&faults, "Requests can succeed without redis, but");
     assert_says(&availability, "even optional calls to redis");
@@ -197,7 +198,7 @@ fn an_optional_dependency_that_exhausts_its_callers_workers_is_flagged() {
         0.01,
     );
 
-    let [.., faults, availability] = small_report(&system.with("call.rails.redis.timeout", 0.01));
+    let [.., faults, availability] = report(&system.with("call.rails.redis.timeout", 0.01));
     assert_says(&faults, "redis 100%.");
     assert_eq!(
         [faults.findings.last().unwrap().mark, availability.findings[0].mark],
@@ -361,14 +362,14 @@ fn an_optional_dependency_that_stalls_a_queue_is_flagged() {
         timeout = "1 s"
         optional = true"#,
     );
-    let faults = &small_report(&system)[4];
+    let faults = &report(&system)[4];
     assert_says(
         faults,
         "worker 100% (but the jobs queue stalls), stats 100% (but the jobs queue stalls).",
     );
     assert_says(faults, "Requests can succeed without stats, but");
     assert_says(
-        &small_report(&system.with("call.worker.stats.timeout", 0.02))[4],
+        &report(&system.with("call.worker.stats.timeout", 0.02))[4],
         "stats 100%.",
     );
 }
@@ -388,7 +389,7 @@ fn recovery_fails_from_the_load_that_saturates_the_bottleneck() {
             "[component.worker]\nreplicas = 2\nconcurrency = 1\nlatency = \"16 ms\"",
         ),
     ] {
-        let all = text(&Report::of(&system, super::effort(&system).times(0.1)).crossovers());
+        let all = text(&Report::of(&system, effort(&system).times(0.1)).crossovers());
         let (_, recovery) = all.split_once("fails to recover if").expect(&all);
         assert!(recovery.contains("load.rate is 130/s"), "{all}");
     }
