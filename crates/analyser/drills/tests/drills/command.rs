@@ -26,7 +26,7 @@ fn recording_keeps_an_edited_answer_and_judging_sets_the_exit_code() {
     let (third_repair, _) = files.drill.match_indices("[[repair]]").nth(2).unwrap();
     write(
         "data/drills/01/drill.toml",
-        &files.drill[..third_repair].replace("act_at = 60", "run.seconds = 9"),
+        &files.drill[..third_repair].replace("act_at = 60", "run = { seconds = 9, calls = 10_000 }"),
     );
     assert!(run("judge 01 answer.toml").1.contains("record 01"));
     assert_eq!(run("record").0, 0);

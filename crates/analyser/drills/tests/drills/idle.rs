@@ -1,12 +1,12 @@
 //! A verdict names the chosen mechanisms that never acted, and no others.
 
-use crate::{answer, drill};
+use crate::{answer, drill, scaled_down};
+use drills::Drill;
 
 /// Asserts that a repair doesn't pass, and that its paragraphs about idle mechanisms contain these words, one each.
 #[track_caller]
-fn assert_idle(number: &str, changes: &[&str], expected: &[&str]) {
-    let drill = drill(number);
-    let verdict = drills::judge(&drill, &answer(&drill, changes)).unwrap();
+fn assert_idle(drill: &Drill, changes: &[&str], expected: &[&str]) {
+    let verdict = drills::judge(drill, &answer(drill, changes)).unwrap();
     let idle = Vec::from_iter(verdict.paragraphs.iter().filter(|text| text.contains(": your ")));
     assert!(
         !verdict.passed() && idle.len() == expected.len(),
@@ -22,23 +22,23 @@ fn assert_idle(number: &str, changes: &[&str], expected: &[&str]) {
 fn a_breaker_that_never_opened_is_compared_with_its_threshold() {
     let words = "your circuit breaker on calls from `app` to `events` never opened. It opens when 50% of a replica's \
         calls fail within 10 s (out of at least 20), and the most that it saw was 43%";
-    assert_idle("01", &["breaker"], &[words]);
+    assert_idle(&drill("01"), &["breaker"], &[words]);
 }
 
 #[test]
 fn each_mechanism_in_a_combination_is_judged_separately() {
     assert_idle(
-        "01",
+        &drill("01"),
         &["breaker", "pool = 24", "shed = 3000"],
         &["never opened", "your pool"],
     );
     assert_idle(
-        "03",
+        &drill("03"),
         &["miss-limit = 200", "rate-limit = 200", "retry"],
         &["never retried", "concurrent misses", "your rate limit"],
     );
     assert_idle(
-        "09",
+        &drill("09"),
         &["shed = 100", "queue = 10", "retry"],
         &["your queue limit", "your queue timeout"],
     );
@@ -46,18 +46,18 @@ fn each_mechanism_in_a_combination_is_judged_separately() {
 
 #[test]
 fn a_mechanism_that_acted_or_was_removed_is_not_reported() {
-    assert_idle("01", &["breaker", "timeout = 2000"], &[]);
-    assert_idle("01", &["hedge", "bulkhead = 1"], &[]);
-    assert_idle("03", &["miss-limit = 1", "rate-limit = 1"], &[]);
-    assert_idle("05", &["retry-budget = 100"], &[]);
-    assert_idle("05", &["queue = 4096"], &[]);
-    assert_idle("09", &["no-limit"], &[]);
+    assert_idle(&scaled_down("01"), &["breaker", "timeout = 2000"], &[]);
+    assert_idle(&scaled_down("01"), &["hedge", "bulkhead = 1"], &[]);
+    assert_idle(&scaled_down("03"), &["miss-limit = 1", "rate-limit = 1"], &[]);
+    assert_idle(&scaled_down("05"), &["retry-budget = 100"], &[]);
+    assert_idle(&scaled_down("05"), &["queue = 4096"], &[]);
+    assert_idle(&scaled_down("09"), &["no-limit"], &[]);
 }
 
 #[test]
 fn only_the_scenarios_that_failed_count() {
     assert_idle(
-        "09",
+        &scaled_down("09"),
         &["rate-limit = 2000"],
         &["A surge to 900 requests/s: your rate limit"],
     );
@@ -65,6 +65,10 @@ fn only_the_scenarios_that_failed_count() {
 
 #[test]
 fn a_routes_own_setting_is_followed_through_a_deployment() {
-    assert_idle("07", &["timeout = 10000"], &["your timeout on `news` calls"]);
-    assert_idle("07", &["timeout = 500"], &[]);
+    assert_idle(
+        &scaled_down("07"),
+        &["timeout = 10000"],
+        &["your timeout on `news` calls"],
+    );
+    assert_idle(&scaled_down("07"), &["timeout = 500"], &[]);
 }

@@ -38,6 +38,6 @@ fn drill(number: &str) -> Drill {
 /// A drill that simulates a smaller system, for tests that don't depend on its exact measurements.
 fn scaled_down(number: &str) -> Drill {
     let mut drill = drill(number);
-    drill.spec.run.calls /= 4.0;
+    drill.spec.run.calls /= 10.0;
     drill
 }

@@ -13,7 +13,9 @@ fn expect(drill: &Drill, changes: &[&str], stage: Stage, phrase: &str) -> Verdic
 
 #[test]
 fn too_little_and_too_much_fail_and_a_thin_margin_warns() {
-    let small = scaled_down("01");
+    // The margins are too thin to show in `scaled_down`.
+    let mut small = drill("01");
+    small.spec.run.calls /= 4.0;
     expect(
         &small,
         &["timeout = 25"],
@@ -59,9 +61,14 @@ fn a_stopgap_mitigates_until_a_lasting_change_joins_it() {
         "Running cost comes to",
     );
     assert!(expensive.headline.ends_with("because it is over budget."));
-    expect(&drill("03"), &["roll-back"], Stage::Repair, "A repeat of the incident:");
     expect(
-        &drill("09"),
+        &scaled_down("03"),
+        &["roll-back"],
+        Stage::Repair,
+        "A repeat of the incident:",
+    );
+    expect(
+        &scaled_down("09"),
         &["no-limit"],
         Stage::Mitigated,
         "A surge to 900 requests/s:",
@@ -91,7 +98,7 @@ fn rolling_back_the_release_that_caused_a_fault_ends_it() {
 
 #[test]
 fn scaling_up_for_a_planned_night_costs_one_day() {
-    let plot = expect(&drill("04"), &["scale-up = 170"], Stage::Solved, "back down")
+    let plot = expect(&scaled_down("04"), &["scale-up = 170"], Stage::Solved, "back down")
         .plot
         .unwrap();
     let yours = plot.points.iter().find(|point| point.yours).unwrap();
@@ -100,7 +107,12 @@ fn scaling_up_for_a_planned_night_costs_one_day() {
 
 #[test]
 fn a_failure_shows_the_scenario_that_failed_beside_the_original() {
-    let verdict = expect(&drill("08"), &["cores = 12"], Stage::Repair, "The backlog averaged");
+    let verdict = expect(
+        &scaled_down("08"),
+        &["cores = 12"],
+        Stage::Repair,
+        "The backlog averaged",
+    );
     assert!(verdict.findings.is_empty() && verdict.replays[0].title.starts_with("The upgrade"));
     let replay = &verdict.replays[0].dashboard;
     let [yours, original] = [0, 1].map(|line| replay.panel("inbox/backlog").unwrap().lines[line].mean(35..40).unwrap());
