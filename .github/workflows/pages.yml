@@ -41,7 +41,7 @@ jobs:
         with:
           path: |
             target/labs
-            target/book-cache
+            target/book-results
           key: generated-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: generated-
       - run: cargo xtask labs --out target/labs --reuse
@@ -56,7 +56,7 @@ jobs:
         with:
           path: |
             target/labs
-            target/book-cache
+            target/book-results
           key: ${{ steps.generated.outputs.cache-primary-key }}
       # Uses the Chrome that the runner image provides.
       - run: cargo book previews site --site-url "$SITE_URL"

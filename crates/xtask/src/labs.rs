@@ -14,7 +14,7 @@ use std::{env, fs, io, panic, thread};
 use workbook::steps::Catalogue;
 
 pub(crate) const PREBUILT: &str = "crates/browser/labs/prebuilt";
-/// Records which sources each module or cached result in a folder was built from, in the format of `cargo book labs-hash`.
+/// Records the sources of each module or cached result in a folder, in the format of `cargo book labs-hash`.
 const FINGERPRINTS: &str = "fingerprint.txt";
 /// Has cached results, but no module.
 const LEDGER: &str = "ledger";

@@ -171,6 +171,7 @@ mod tests {
         assert_eq!(list(&manifest, "members"), expected, "list every package, sorted");
         let defaults = list(&manifest, "default-members");
         assert!(defaults.is_sorted(), "sort `default-members`");
+        assert!(!defaults.iter().any(|member| member.starts_with("exercises/")));
         for member in &expected {
             // The drills' solutions need the analyser.
             if member.starts_with("crates/designs") || member.starts_with("solutions/") && member != "solutions/drills"

@@ -13,6 +13,8 @@ use walkdir::WalkDir;
 use xshell::{Shell, cmd};
 
 const RACE_SOLUTIONS: &str = "solutions/races";
+/// Starts a generated manifest. Without debug information, it shares the workspace's builds of third-party crates.
+const WORKSPACE: &str = "[workspace]\n[profile.dev]\ndebug = false\nincremental = false\n";
 
 pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
     let folders = repo::design_folders(sh, designs)?;
@@ -45,8 +47,7 @@ pub(crate) fn check(sh: &Shell, designs: &[String]) -> Result<()> {
         package.join("src/lib.rs"),
         format!("#![deny(warnings)]\n{}", modules.concat()),
     )?;
-    let mut manifest =
-        String::from("[workspace]\n[package]\nname = 'released-answers'\nedition = '2024'\n[dependencies]\n");
+    let mut manifest = format!("{WORKSPACE}[package]\nname = 'released-answers'\nedition = '2024'\n[dependencies]\n");
     for name in ["designs", "judge"] {
         let path = toml::Value::try_from(sh.current_dir().join("crates").join(name))?;
         manifest += &format!("{name}.path = {path}\n");
@@ -76,7 +77,7 @@ fn races_still_win(sh: &Shell, solutions: &Path, package: &Path) -> Result<()> {
     sh.write_file(
         &manifest,
         format!(
-            "[workspace]\n[package]\nname = 'races'\nedition = '2024'\n\
+            "{WORKSPACE}[package]\nname = 'races'\nedition = '2024'\n\
              [dependencies]\nrace-models.path = {models}\n[lints.rust]\nunused_imports = 'allow'\n"
         ),
     )?;

@@ -138,6 +138,7 @@ pub(crate) fn cargo_plugin(sh: &Shell, name: &str, version: &str) -> Result<Path
         sh,
         "cargo install {name}@{version} --quiet --locked --debug --no-default-features --root {root}"
     )
+    .env("CARGO_PROFILE_DEV_DEBUG", "false")
     .env_remove("CARGO_TARGET_DIR")
     .run()?;
     Ok(root.join("bin").join(name))

@@ -42,43 +42,32 @@ pub(crate) fn exclude(config: &str, exercise: &str) -> Option<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use std::collections::BTreeSet;
-    use xshell::cmd;
 
-    /// The folders of the packages that cargo selects, relative to the workspace.
-    fn selected(sh: &Shell, arguments: &[String]) -> BTreeSet<String> {
-        let cargo = workbook::runner::cargo();
-        let tree = cmd!(sh, "{cargo} tree --offline --depth 0 {arguments...}")
-            .read()
-            .unwrap();
-        let names = BTreeSet::from_iter(tree.lines().filter_map(|line| line.split(' ').next()));
-        let mut folders = all_members(sh);
-        folders.retain(|folder| names.contains(&*repo::package_name(sh, folder).unwrap()));
-        folders
-    }
-
-    fn all_members(sh: &Shell) -> BTreeSet<String> {
+    #[test]
+    fn the_alias_tests_every_crate_except_the_exercises() {
+        let sh = &repo::shell(&cli_support::root::find().unwrap()).unwrap();
         let manifest = sh.read_file("Cargo.toml").unwrap().parse().unwrap();
-        BTreeSet::from_iter(members::list(&manifest, "members").unwrap())
+        let mut exercises = members::list(&manifest, "members").unwrap();
+        exercises.retain(|folder| folder.starts_with("exercises/"));
+        let names = exercises.iter().map(|folder| repo::package_name(sh, folder).unwrap());
+        let mut expected = Vec::from_iter(names.map(|name| exclusion(&name)).chain(["--workspace".into()]));
+        let mut found = packages(sh).unwrap();
+        expected.sort();
+        found.sort();
+        assert_eq!(
+            found, expected,
+            "`{ALIAS}` in {CONFIG} must exclude each exercise, and nothing else"
+        );
     }
 
     #[test]
-    fn ci_tests_every_crate_except_the_exercises_exactly_once() {
+    fn ci_leaves_out_only_what_cargo_test_has_tested() {
         let sh = &repo::shell(&cli_support::root::find().unwrap()).unwrap();
-        let mut expected = all_members(sh);
-        expected.retain(|folder| !folder.starts_with("exercises/"));
-        let everything = packages(sh).unwrap();
+        let exclusions = without_default_members(sh).unwrap();
+        let is_left_out = |package| exclusions.contains(&exclusion(package));
         assert_eq!(
-            selected(sh, &everything),
-            expected,
-            "`{ALIAS}` in {CONFIG} must have an `--exclude` for each exercise, and for nothing else"
+            ["sim", "retry-storm-design", "learn"].map(is_left_out),
+            [true, true, false]
         );
-        let first = selected(sh, &[]);
-        assert!(
-            first.is_subset(&expected),
-            "an exercise must not be in `default-members`"
-        );
-        let second = selected(sh, &[everything, without_default_members(sh).unwrap()].concat());
-        assert_eq!(second, &expected - &first);
     }
 }

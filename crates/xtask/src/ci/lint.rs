@@ -57,9 +57,12 @@ pub(super) fn rustdoc(sh: &Shell, coverage: Coverage) -> Result<()> {
 
 pub(super) fn licences(sh: &Shell) -> Result<()> {
     let deny = repo::cargo_plugin(sh, "cargo-deny", CARGO_DENY_VERSION)?;
-    cmd!(sh, "{deny} --locked check -D warnings licenses bans sources")
-        .run()
-        .context("see .cargo/deny.toml for what is allowed")
+    cmd!(
+        sh,
+        "{deny} --locked --workspace check -D warnings licenses bans sources"
+    )
+    .run()
+    .context("see .cargo/deny.toml for what is allowed")
 }
 
 /// Catches what the `unsafe_code` lint cannot: local `allow` attributes and files outside any cargo target.

@@ -8,6 +8,7 @@ mod book;
 mod browser;
 mod changed;
 mod coverage;
+mod examples;
 mod exercises;
 mod expect;
 mod export;

@@ -1,7 +1,7 @@
 //! Compares the results of the lab, calculator and system modules with those of native code.
 
 use super::coverage::Coverage;
-use super::{book, outdated};
+use super::{book, examples, outdated};
 use crate::labs::PREBUILT;
 use anyhow::{Result, ensure};
 use std::collections::BTreeSet;
@@ -28,7 +28,7 @@ pub(super) fn check_built(sh: &Shell) -> Result<()> {
 
 fn differing_modules(sh: &Shell, coverage: Coverage) -> Result<Vec<String>> {
     coverage.export(sh);
-    let native = cmd!(sh, "cargo run --quiet --locked --example results").read()?;
+    let native = sh.cmd(examples::path(sh, "results")).read()?;
     compare(&native, &cmd!(sh, "node .ci/labs-node.mjs").read()?)
 }
 

@@ -3,8 +3,8 @@
 use super::coverage::Coverage::{Full, Sample};
 use super::scheduler::Step;
 use super::{
-    book, browser, changed, exercises, export, folder, generated, install, links, lint, newer_rust, parity, platforms,
-    reality, step_runner, template, testing, traces, upgrade,
+    book, browser, changed, examples, exercises, export, folder, generated, install, links, lint, newer_rust, parity,
+    platforms, reality, step_runner, template, testing, traces, upgrade,
 };
 use crate::{features, released_answers, repo, speed};
 use anyhow::Result;
@@ -69,7 +69,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         cargo("test/build", "test-all --locked --no-run"),
         cargo("setup/book", "build --locked --package book"),
         Step::new("setup/programs", folder::build_programs),
-        Step::new("setup/examples", step_runner::build_example),
+        Step::new("setup/examples", examples::build),
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Ci)).after(&["setup/book"]),
         cargo("test/default", "test --locked --no-fail-fast").after(&["test/build"]),
         Step::new("test/tools", testing::tools).after(&["test/build"]),
@@ -79,7 +79,7 @@ fn ci_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("test/newer-rust", newer_rust::check)
             .after(&["test/build"])
             .apart_from(&["test", "browser"]),
-        Step::new("labs/parity", |sh| parity::check_committed(sh, Sample)),
+        Step::new("labs/parity", |sh| parity::check_committed(sh, Sample)).after(&["setup/examples"]),
         Step::new("labs/verdicts", |sh| step_runner::parity(sh, Sample)).after(&["setup/examples"]),
         Step::new("folder/pack", |sh| folder::pack(sh, Sample)).after(&["book/build"]),
         Step::new("folder/update", |sh| folder::update(sh, Sample)).after(NEEDS_ARCHIVE),
@@ -112,12 +112,12 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("labs/build", |sh| book::build_labs(sh, Suite::Nightly)),
         Step::new("book/build", |sh| book::build(sh, Suite::Nightly)).after(&["labs/build"]),
         Step::new("setup/programs", folder::build_programs),
-        Step::new("setup/examples", step_runner::build_example),
+        Step::new("setup/examples", examples::build),
         Step::new("folder/pack", |sh| folder::pack(sh, Full)).after(&["book/build"]),
         // The steps that CI runs with `Sample`, in full. A release must pass this part and `browser`.
         Step::new("release/tests", |sh| testing::slow(sh, Full)).apart_from(&["exercises"]),
         Step::new("release/use", |sh| folder::first_session(sh, Full)).after(NEEDS_ARCHIVE),
-        Step::new("release/parity", |sh| parity::check_committed(sh, Full)),
+        Step::new("release/parity", |sh| parity::check_committed(sh, Full)).after(&["setup/examples"]),
         Step::new("release/verdicts", |sh| step_runner::parity(sh, Full)).after(&["setup/examples"]),
         Step::new("release/update", |sh| folder::update(sh, Full)).after(NEEDS_ARCHIVE),
         Step::new("release/docs", |sh| lint::rustdoc(sh, Full)),
@@ -126,8 +126,8 @@ fn nightly_steps(sh: &Shell) -> Result<Vec<Step>> {
         Step::new("book/export", export::whole_book).after(&["setup/npm", "book/build"]),
         xtask("mutants", &format!("mutants --engine {mutants_shard}")),
         Step::new("shuffled", testing::shuffled),
-        Step::new("labs/parity", parity::check_built).after(&["labs/build"]),
-        Step::new("seeds", parity::check_many_seeds).after(&["labs/build"]),
+        Step::new("labs/parity", parity::check_built).after(&["labs/build", "setup/examples"]),
+        Step::new("seeds", parity::check_many_seeds).after(&["labs/build", "setup/examples"]),
         analyser("seeds", "seeds::nightly_"),
         analyser("saturation", "nightly_verdicts_agree_with_long_runs"),
         analyser("comparison", "comparison::nightly_"),

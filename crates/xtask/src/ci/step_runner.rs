@@ -1,22 +1,15 @@
 //! Runs the exercise page's module under Node, and compares its verdicts with native ones.
 
 use super::coverage::Coverage;
-use super::outdated;
+use super::{examples, outdated};
 use crate::labs::PREBUILT;
-use crate::{repo, test_all};
+use crate::repo;
 use anyhow::{Context, Result, ensure};
 use design_schema::comparisons::{COMPARISONS_FILE, Comparisons};
 use std::collections::BTreeMap;
-use std::env::consts::EXE_SUFFIX;
 use std::path::Path;
 use std::process::Command;
 use xshell::{Shell, cmd};
-
-/// Builds the native side of the comparison. With the packages of `cargo test-all`, cargo reuses that build.
-pub(super) fn build_example(sh: &Shell) -> Result<()> {
-    let packages = test_all::packages(sh)?;
-    Ok(cmd!(sh, "cargo build --locked {packages...} --example respond").run()?)
-}
 
 /// Checks the committed module, stale or not.
 pub(super) fn parity(sh: &Shell, coverage: Coverage) -> Result<()> {
@@ -49,7 +42,7 @@ fn matches_native(sh: &Shell, module: &Path) -> Result<bool> {
     let comparisons = scratch.path().join("comparisons.json");
     sh.write_file(&comparisons, serde_json::to_string(&recorded)?)?;
 
-    let native = repo::target_dir(sh).join(format!("debug/examples/respond{EXE_SUFFIX}"));
+    let native = examples::path(sh, "respond");
     ensure!(
         native.is_file(),
         "{} is missing; run the step setup/examples",

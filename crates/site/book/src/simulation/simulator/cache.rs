@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 /// The committed cache, relative to the workspace root. Only `cargo book compute` writes to it.
 pub(super) const COMMITTED: &str = "crates/site/book/cache";
 /// Where an ordinary build stores the results that it had to compute.
-pub(super) const LOCAL: &str = "target/book-cache";
+pub(super) const LOCAL: &str = "target/book-results";
 
 /// How a build uses cached results.
 #[derive(Clone, Debug, PartialEq, Eq)]
