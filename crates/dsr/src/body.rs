@@ -40,7 +40,7 @@ impl hyper::body::Body for Body {
         let Body { start, rest, unread } = self.get_mut();
         let mut chunk = std::mem::take(start);
         if let Some(file) = rest.as_mut().filter(|_| chunk.is_empty()) {
-            chunk.resize(CHUNK_BYTES, 0);
+            chunk = vec![0; CHUNK_BYTES];
             let mut buffer = ReadBuf::new(&mut chunk);
             ready!(Pin::new(file).poll_read(cx, &mut buffer))?;
             let count = buffer.filled().len();
