@@ -132,6 +132,13 @@ mod tests {
     }
 
     #[test]
+    fn the_last_commands_do_not_wait_for_a_free_cpu() {
+        let scripts = ["true", "exec sleep 600", "exec sleep 600", "true"];
+        let mut pool = Pool { concurrency: 2, ..one_at_a_time(&env::temp_dir(), &scripts, TIMEOUT) };
+        assert!(!pool.wait_for(3, &|| false).unwrap().timed_out);
+    }
+
+    #[test]
     fn the_time_limit_covers_all_the_commands() {
         let all = results(&["exec sleep 0.1"; 100], Duration::from_millis(400));
         assert!(all.last().unwrap().timed_out);
