@@ -46,7 +46,8 @@ fn each_mechanism_in_a_combination_is_judged_separately() {
 
 #[test]
 fn a_mechanism_that_acted_or_was_removed_is_not_reported() {
-    assert_idle(&scaled_down("01"), &["breaker", "timeout = 2000"], &[]);
+    // A breaker needs a minimum number of calls, which doesn't scale.
+    assert_idle(&drill("01"), &["breaker", "timeout = 2000"], &[]);
     assert_idle(&scaled_down("01"), &["hedge", "bulkhead = 1"], &[]);
     assert_idle(&scaled_down("03"), &["miss-limit = 1", "rate-limit = 1"], &[]);
     assert_idle(&scaled_down("05"), &["retry-budget = 100"], &[]);

@@ -135,7 +135,7 @@ fn an_unreplicated_store_is_named_and_gets_a_standby() {
 
 #[test]
 fn an_unreplicated_component_that_requests_can_do_without_is_no_single_point_of_failure() {
-    let review = without_advice(&fixture(
+    let review = review(&fixture(
         "single-database",
         "[call.web.db]\noptional = true\ntimeout = '50 ms'",
     ));

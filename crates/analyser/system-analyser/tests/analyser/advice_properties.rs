@@ -134,7 +134,7 @@ fn check_advice(text: &str, effort: f64, wanted: usize) -> (usize, Vec<String>) 
 }
 
 /// `DSR_ONLY` selects one system by its number.
-fn follow_advice(systems: &impl Strategy<Value = String>, count: usize, screening: f64) {
+fn follow_advice(systems: &impl Strategy<Value = String>, count: usize) {
     let (mut runner, mut followed, mut wrong) = (TestRunner::deterministic(), 0, 0);
     let only = std::env::var("DSR_ONLY").ok();
     for n in 0..count {
@@ -144,7 +144,7 @@ fn follow_advice(systems: &impl Strategy<Value = String>, count: usize, screenin
         }
         // The search for the best change alone takes shortcuts, so it is checked too.
         let wanted = if n % 2 == 0 { MAX_CHANGES } else { 1 };
-        let (mut changes, mut broken) = check_advice(&text, screening, wanted);
+        let (mut changes, mut broken) = check_advice(&text, SCREENING, wanted);
         // Small runs are noisier than any that a user gets, so they only raise a suspicion.
         if !broken.is_empty() {
             println!("System {n} is checked again with the usual effort");
@@ -162,16 +162,12 @@ fn follow_advice(systems: &impl Strategy<Value = String>, count: usize, screenin
 
 #[test]
 fn the_advice_for_a_few_generated_systems_keeps_its_promises() {
-    follow_advice(&shops(), 3, SCREENING / 4.0);
+    follow_advice(&shops(), 3);
 }
 
 #[test]
 #[ignore = "nightly: follows the advice for 250 systems"]
 fn nightly_advice_keeps_its_promises() {
     let outages = losses().prop_map(|(text, _)| text);
-    follow_advice(
-        &prop_oneof![4 => shops(), 1 => descriptions(), 1 => outages],
-        250,
-        SCREENING,
-    );
+    follow_advice(&prop_oneof![4 => shops(), 1 => descriptions(), 1 => outages], 250);
 }

@@ -1,6 +1,6 @@
 //! Tests that the summary names the defaults that it depends on, and states the headroom accurately.
 
-use super::advice::{edited, headline, without_advice};
+use super::advice::{edited, headline, review, without_advice};
 use super::system;
 use super::verdicts::{assert_says, fixture};
 
@@ -14,7 +14,7 @@ fn a_miss_that_rests_on_a_default_says_so() {
         "{said}"
     );
     assert!(headline(&by_default, "Headroom").contains("lb is saturated"));
-    let given = without_advice(&edited(NAME, &[("replicas = 2", "replicas = 2\nconcurrency = 32")]));
+    let given = review(&edited(NAME, &[("replicas = 2", "replicas = 2\nconcurrency = 32")]));
     assert!(given.summary.iter().all(|line| !line.finding.text.contains("default")));
 }
 
@@ -39,15 +39,18 @@ fn a_recovery_that_rests_on_the_default_working_set_says_so() {
              redis = {{ kind = 'cache', hit_rate = '95%', backend = 'db' {working_set} }}\n\
              db = {{ kind = 'store', replicas = 1, concurrency = 4, latency = {{ p50 = '30 ms', p99 = '150 ms' }} }}"
         );
-        without_advice(&system("99% within 500 ms", 200.0, &components))
+        system("99% within 500 ms", 200.0, &components)
     };
-    let (by_default, named) = (cached(""), "the default for component.redis.working_set (2000).");
+    let (by_default, named) = (
+        without_advice(&cached("")),
+        "the default for component.redis.working_set (2000).",
+    );
     let mut faults = by_default.sections[4].findings.iter();
     let recovery = faults.find(|one| one.text.starts_with("Recovery:")).unwrap();
     assert_eq!(recovery.mark.unwrap().label(), "RECOVERS");
     for said in [&recovery.text, &headline(&by_default, "Worst risk")] {
         assert_eq!(said.matches(named).count(), 1, "{said}");
     }
-    let given = cached(", working_set = 2000");
+    let given = review(&cached(", working_set = 2000"));
     assert!(!format!("{:?}", (given.summary, given.sections)).contains("working_set"));
 }

@@ -18,12 +18,13 @@ fn shortened(mut choice: Scenario) -> Scenario {
 mod choose {
     use super::shortened;
     use design_kit::replay::sentence;
-    use design_kit::testing::assert_scenarios_replay;
+    use design_kit::testing::{assert_lab_accepts, assert_scenarios_replay};
     use designs::capstone::choose::{
         customs_at_peak, customs_zone_outage, depots_at_peak, depots_region_outage, depots_zone_outage,
     };
     use designs::capstone::lab::LAB;
     use designs::capstone::sizing::as_proposed;
+    use designs::capstone::trial;
 
     #[test]
     fn every_scenario_can_be_replayed_and_opened_in_the_lab() {
@@ -34,6 +35,9 @@ mod choose {
             customs_at_peak(),
             customs_zone_outage(),
         ];
+        for choice in &scenarios {
+            assert_lab_accepts(&LAB, &trial::lab(&choice.scenario.spec.system));
+        }
         let [_, b] = as_proposed();
         for (scenario, replay) in
             assert_scenarios_replay(scenarios.map(|choice| shortened(choice).scenario), &LAB, &|| b)

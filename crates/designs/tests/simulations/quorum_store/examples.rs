@@ -63,11 +63,10 @@ impl Policy for OneSidedAncestry {
 
 #[test]
 fn the_replay_shows_the_examples_run() {
-    // Seed 1 just meets this limit. A higher one is closer to the policy's mean, and takes more runs to decide.
     let trial = steady_state()
         .run(|| Box::new(OneSidedAncestry))
         .items_lost(at_most(percent(0.01)))
-        .items_resurrected(at_most(percent(0.31)));
+        .items_resurrected(at_most(percent(0.4)));
     let (report, example) = failure(|| trial.assert_passes());
     assert_eq!((report.evidence.failing_seeds[0], example.seed), (2, 3));
     assert!(report.replay.contains("--seed 3 "), "{report}");
