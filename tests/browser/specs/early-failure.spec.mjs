@@ -70,7 +70,7 @@ for (const viewport of [
     expect((await learner.record()).tries).toBe(1);
     const record = await stored();
     await learner.press('Scorecard', 'tab');
-    await expect(learner.output).toContainText('This covers 1 of 2 scenarios');
+    await expect(learner.output).toContainText('This covers only 1 of 2 scenarios');
     await learner.press('Result', 'tab');
     await learner.expectAccessible();
 

@@ -160,6 +160,8 @@ export class Results {
 
   /** @param {StepRun} run */
   #changedVerdicts({ outcomes }) {
+    // A run that was stopped has no result for some tests, so the counts would be wrong.
+    if (this.#previous?.pending === 'tests') return '';
     const parts = [true, false].flatMap(passed => {
       const titles = outcomes
         .map(({ verdict }) => verdict.test)
@@ -242,7 +244,7 @@ export class Results {
       );
       if (this.#hasReplay(outcome)) this.replay.show(run.source, test);
     } else {
-      const advice = run?.pending === 'tests' ? 'This has no result yet.' : 'Run your code to see how it does.';
+      const advice = run?.pending === 'tests' ? 'This has not finished.' : 'Run your code to see how it does.';
       box.append(limits.length ? Dom.list(limits) : '', Dom.note(advice));
     }
   }
@@ -250,7 +252,7 @@ export class Results {
   #drawScorecard() {
     const { step, run } = this;
     if (!run?.card?.rows.length) return redraw(this.#scorecard, ...this.#allLimits());
-    const caveat = run.pending === 'tests' ? Dom.note(`This covers ${finishedSoFar(step, run)} so far.`) : '';
+    const caveat = run.pending === 'tests' ? Dom.note(`This covers only ${finishedSoFar(step, run)}.`) : '';
     redraw(this.#scorecard, ...Scorecard.render(run.card, run.isScratch), caveat);
   }
 
