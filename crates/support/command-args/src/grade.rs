@@ -6,14 +6,18 @@ use std::time::Duration;
 
 /// For instructors: grade a class's submissions, and write a gradebook, feedback pages and a class summary
 #[derive(Debug, clap::Args)]
-#[command(after_help = "Examples:
+#[command(
+    after_help = "This command needs a clone of the repository. A folder from `dsr new` doesn't include the grader.
+
+Examples:
   cargo learn grade submissions.zip --designs 01 --designs 02
   cargo learn grade submissions.zip --steps 04/predict,04/operate,04/operate/claim
   cargo learn grade submissions.zip --designs 04 --drills 01
   cargo learn grade submissions.zip --designs 01 --sheet gradebook.csv --column \"Homework 1\"
 
 Exit code: 0 if every submission was fully graded, 1 if some were not, or could not be entered in the sheet, \
-2 if none could be graded. Earlier results are then unchanged.")]
+2 if none could be graded. Earlier results are then unchanged."
+)]
 pub struct Args {
     /// The zip of all submissions from your LMS, a folder of submissions, or single exports and clones
     #[arg(required = true)]

@@ -5,7 +5,9 @@ use clap::value_parser;
 /// The end of the help, for a `program` such as `cargo learn`.
 pub fn examples(program: &str) -> String {
     format!(
-        "Examples:
+        "This command needs a clone of the repository. A folder from `dsr new` doesn't include the authoring tools.
+
+Examples:
   {program} verify
   {program} verify 02 --pools 50
   {program} verify --shard 2/4

@@ -23,7 +23,13 @@ pub(crate) fn run() -> Result<Outcome> {
         Ok(cli) => cli,
         Err(error) => match unknown_command(&error) {
             Some(name) => bail!(unknown_command_message(&name)),
-            None => cli_support::exit::with_usage(&error),
+            None => {
+                // Asking for the right arguments would be misleading in a folder that can't grade.
+                if error.use_stderr() && from_subcommand().next().is_some_and(|name| name == "grade") {
+                    delegate::workspace_with_grader()?;
+                }
+                cli_support::exit::with_usage(&error)
+            }
         },
     };
     let session = Session::open();
@@ -86,10 +92,15 @@ pub(crate) fn run() -> Result<Outcome> {
     }
 }
 
-/// The arguments after the subcommand's name, as typed. Only flags without values can precede that name.
+/// The arguments after the subcommand's name, as typed.
 fn forwarded() -> Vec<OsString> {
+    from_subcommand().skip(1).collect()
+}
+
+/// The subcommand's name and its arguments. Only flags without values can precede that name.
+fn from_subcommand() -> impl Iterator<Item = OsString> {
     let is_flag = |argument: &OsString| argument.as_encoded_bytes().starts_with(b"-");
-    env::args_os().skip(1).skip_while(is_flag).skip(1).collect()
+    env::args_os().skip(1).skip_while(is_flag)
 }
 
 fn resolve(session: &Session, name: Option<String>) -> Result<Option<Target>> {

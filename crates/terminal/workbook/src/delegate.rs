@@ -61,15 +61,20 @@ pub fn verify(arguments: &[OsString]) -> Result<Outcome> {
     run(&workspace, "xtask", "the authoring tool", "verify", arguments)
 }
 
-/// Runs the grader, which a folder from `dsr new` does not include.
+/// Runs the grader.
 pub fn grader(arguments: &[OsString]) -> Result<Outcome> {
+    run(&workspace_with_grader()?, "grader", "the grader", "grade", arguments)
+}
+
+/// Finds the workspace, and fails if it has no grader, like a folder from `dsr new`.
+pub fn workspace_with_grader() -> Result<Workspace> {
     let workspace = Workspace::find()?;
     if !workspace.root.join("crates/classroom/grader").is_dir() {
         bail!(
             "this folder does not include the grader; to grade a class, run this command in a clone of the repository. For your own points, run `cargo learn report`"
         );
     }
-    run(&workspace, "grader", "the grader", "grade", arguments)
+    Ok(workspace)
 }
 
 /// Runs the system analyser.

@@ -3,6 +3,7 @@
 mod pool;
 mod printed;
 mod process;
+mod slots;
 mod time_limit;
 
 pub(crate) use pool::Pool;
@@ -35,6 +36,8 @@ const POLL_INTERVAL: Duration = Duration::from_millis(3);
 pub struct Ran {
     /// Every test ran and passed.
     pub passed: bool,
+    /// The process exited by itself, with code 0.
+    pub exited_successfully: bool,
     /// The process was killed for exceeding the time limit or [`MAX_OUTPUT_BYTES`].
     pub timed_out: bool,
     /// The caller cancelled the run.

@@ -152,10 +152,19 @@ fn has_failed_alone(ran: &Ran, test: &str) -> bool {
     !ran.timed_out || Outcomes::of(ran).has_failed(test)
 }
 
-/// Whether the harness found no test to run.
+/// Whether the harness found no test to run. The summary alone can't show that, because an answer can print one.
 fn is_empty(ran: &Ran) -> bool {
-    let is_ok = runner::summary(&ran.output).is_some_and(|line| line.starts_with("test result: ok"));
-    is_ok && verdict::passed_count(&ran.output) == Some(0)
+    ran.exited_successfully
+        && ran.verdicts.is_empty()
+        && verdict::passed_count(&ran.output) == Some(0)
+        && !has_started_a_test(&ran.output)
+}
+
+/// Whether the harness announced more tests than it ignored. It announces them before any can print or exit.
+fn has_started_a_test(output: &str) -> bool {
+    let announced = output.lines().find_map(|line| line.strip_prefix("running "));
+    let selected = announced.and_then(|rest| rest.split(' ').next()?.parse().ok());
+    selected.unwrap_or(0) > verdict::summary_count(output, "ignored").unwrap_or(0)
 }
 
 #[cfg(test)]

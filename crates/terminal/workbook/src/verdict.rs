@@ -181,7 +181,12 @@ fn rerun(
 
 /// The number of passing tests according to the summary.
 pub(crate) fn passed_count(output: &str) -> Option<usize> {
-    let (before, _) = runner::summary(output)?.split_once(" passed")?;
+    summary_count(output, "passed")
+}
+
+/// The number that the summary gives for an `outcome` such as `ignored`.
+pub(crate) fn summary_count(output: &str, outcome: &str) -> Option<usize> {
+    let (before, _) = runner::summary(output)?.split_once(&format!(" {outcome}"))?;
     before.rsplit(' ').next()?.parse().ok()
 }
 

@@ -11,7 +11,7 @@ impl Selection<'_> {
     /// A run of ignored tests selects everything, because the stubbed output doesn't name them.
     pub(crate) fn new(arguments: &[String]) -> Selection<'_> {
         let mut selection = Selection { names: Vec::new(), skipped: Vec::new(), is_exact: false };
-        if arguments.iter().any(|argument| argument.ends_with("-ignored")) {
+        if runs_ignored(arguments) {
             return selection;
         }
         let mut arguments = arguments.iter().map(String::as_str);
@@ -50,6 +50,10 @@ impl Selection<'_> {
         };
         (format!("{text}test result: {word}. {passed} passed\n"), code)
     }
+}
+
+pub(crate) fn runs_ignored(arguments: &[String]) -> bool {
+    arguments.iter().any(|argument| argument.ends_with("-ignored"))
 }
 
 fn result(line: &str) -> Option<(&str, &str)> {

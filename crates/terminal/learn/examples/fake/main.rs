@@ -8,6 +8,7 @@ mod harness;
 mod simulator;
 mod stub;
 
+use design_schema::scorecard::CLAIM_TEST;
 use harness::Selection;
 use std::fs::{self, File};
 use std::io::{self, Write};
@@ -74,7 +75,9 @@ fn run_tests(arguments: &[String]) -> i32 {
         let is_selected = |file: &Path| {
             let verdict = serde_json::from_slice(&fs::read(file).unwrap_or_default());
             let verdict: serde_json::Value = verdict.unwrap_or_default();
-            Selection::new(arguments).includes(verdict["test"].as_str().unwrap_or_default())
+            let test = verdict["test"].as_str().unwrap_or_default();
+            // A claim's test is ignored, so it writes a verdict only on request.
+            Selection::new(arguments).includes(test) && (test != CLAIM_TEST || harness::runs_ignored(arguments))
         };
         copy_files("verdicts", &folder, is_selected);
     }

@@ -123,6 +123,8 @@ fn a_note_on_the_pass_does_not_come_between_the_price_and_the_customers() {
     let mut noted = report("noted", &[]);
     noted["observed"] = "The search covers one row.".into();
     fs::write(fixture.path("fake/verdicts/noted.json"), noted.to_string()).unwrap();
+    let output = fixture.path("fake/output");
+    fs::write(&output, fs::read_to_string(&output).unwrap() + "test noted ... ok\n").unwrap();
     let out = shown(&fixture, &["check", "02/operate"]);
     assert!(out.find("Try for").unwrap() < out.find("one row").unwrap(), "{out}");
 }

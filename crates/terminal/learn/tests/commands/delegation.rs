@@ -64,10 +64,22 @@ fn help_and_usage_errors_never_start_cargo() {
 
 #[test]
 fn grading_needs_a_clone() {
-    let result = Fixture::new().learn(&["grade", "class.zip", "--designs", "02"]);
-    assert!(
-        result.code == 2 && result.err.contains("does not include the grader"),
-        "{}",
-        result.err
-    );
+    let fixture = Fixture::new();
+    for arguments in [&["grade", "class.zip", "--designs", "02"][..], &["grade"]] {
+        let result = fixture.learn(arguments);
+        assert!(
+            result.code == 2 && result.err.contains("does not include the grader"),
+            "{}",
+            result.err
+        );
+    }
+}
+
+#[test]
+fn help_says_which_commands_need_a_clone() {
+    let fixture = Fixture::new();
+    for command in ["grade", "verify"] {
+        let help = fixture.learn(&[command, "--help"]).out;
+        assert!(help.contains("needs a clone of the repository"), "{help}");
+    }
 }

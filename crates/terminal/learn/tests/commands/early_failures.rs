@@ -4,6 +4,7 @@ use crate::fixture::{Fixture, OPERATE, Stub, results, save, tests_of};
 use crate::scorecards::{STEP, compared, stub};
 use crate::watching::Watcher;
 use design_schema::scorecard::Role;
+use judge::Report;
 use serde_json::Value;
 use std::fs;
 
@@ -13,16 +14,17 @@ const HEADLINE: &str = "✗ 02/operate";
 fn failing_slowly() -> Fixture {
     let fixture = Fixture::new();
     stub(&fixture, &compared(&fixture, Role::Naive).scores);
-    for file in fs::read_dir(fixture.path("fake/verdicts")).unwrap().flatten() {
-        let verdict = fs::read_to_string(file.path()).unwrap();
-        fs::write(
-            file.path(),
-            verdict.replace(r#""observed":"""#, r#""observed":"too slow""#),
-        )
-        .unwrap();
-    }
+    edit_verdicts(&fixture, |report| report.verdict.observed = "too slow".into());
     hold_last_test(&fixture, Stub::WaitFor(fixture.path("fake/released")));
     fixture
+}
+
+fn edit_verdicts(fixture: &Fixture, edit: impl Fn(&mut Report)) {
+    for file in fs::read_dir(fixture.path("fake/verdicts")).unwrap().flatten() {
+        let mut report = serde_json::from_slice(&fs::read(file.path()).unwrap()).unwrap();
+        edit(&mut report);
+        fs::write(file.path(), serde_json::to_vec(&report).unwrap()).unwrap();
+    }
 }
 
 fn hold_last_test(fixture: &Fixture, how: Stub) {
@@ -33,6 +35,36 @@ fn hold_last_test(fixture: &Fixture, how: Stub) {
 
 fn release(fixture: &Fixture) {
     fs::write(fixture.path("fake/released"), "yes").unwrap();
+}
+
+/// Waits for a test to hang, calls `cancel`, and asserts that the hung processes are gone when it returns.
+#[cfg(unix)]
+fn assert_kills_tests(fixture: &Fixture, cancel: impl FnOnce()) {
+    use rustix::process::{Pid, test_kill_process};
+    use std::time::{Duration, Instant};
+
+    let alive = || {
+        let log = fs::read_to_string(fixture.path("fake/pids")).unwrap_or_default();
+        let pids = log.lines().filter_map(|line| Pid::from_raw(line.parse().ok()?));
+        Vec::from_iter(pids.filter(|pid| test_kill_process(*pid).is_ok()))
+    };
+    let started = Instant::now();
+    while alive().is_empty() {
+        assert!(started.elapsed() < Duration::from_secs(30), "no test hangs");
+        std::thread::sleep(Duration::from_millis(20));
+    }
+    let hung = alive();
+    cancel();
+    assert!(
+        !alive().iter().any(|pid| hung.contains(pid)),
+        "one of {hung:?} still runs"
+    );
+}
+
+/// Only Unix has a simple way to ask whether a process exists.
+#[cfg(not(unix))]
+fn assert_kills_tests(_: &Fixture, cancel: impl FnOnce()) {
+    cancel();
 }
 
 fn attempts(fixture: &Fixture) -> u32 {
@@ -61,12 +93,17 @@ fn a_save_or_enter_cancels_the_later_tests_and_each_answer_counts_once() {
     hold_last_test(&fixture, Stub::Hang);
     let mut learn = Watcher::start(&fixture, &["watch", "02/operate"]);
     learn.until(HEADLINE);
-    learn.type_line("");
-    learn.until(HEADLINE);
+    assert_kills_tests(&fixture, || {
+        learn.type_line("");
+        learn.until(HEADLINE);
+    });
     assert_eq!(attempts(&fixture), 1);
-    save(&fixture, OPERATE, "// another answer");
-    learn.until(HEADLINE);
+    assert_kills_tests(&fixture, || {
+        save(&fixture, OPERATE, "// another answer");
+        learn.until(HEADLINE);
+    });
     assert_eq!(attempts(&fixture), 2);
+    // A run that timed out instead would have printed its count.
     assert!(
         !learn.seen.iter().any(|line| line.contains("tests pass")),
         "{:#?}",
@@ -112,7 +149,14 @@ fn the_screen_fills_in_the_count_and_the_scorecard_without_moving_the_verdict() 
     let fixture = failing_slowly();
     let mut t = crate::pty::Terminal::start(&fixture, (120, 40), &["watch", "02/operate"], &[]);
     t.until(&[HEADLINE, "(… of ", "running the other tests", "q quit"]);
-    t.press_each(&[("s", "The scorecard will appear"), ("s", "too slow")]);
+    // The keys are the last row of a frame, and only the scorecard's include "back".
+    for (shown, has_back) in [("The scorecard will appear", true), ("too slow", false)] {
+        t.press("s");
+        t.wait_for(shown, |t| {
+            let keys = t.rows().pop().unwrap();
+            t.text().contains(shown) && keys.ends_with("q quit") && keys.contains("back") == has_back
+        });
+    }
     let body = |t: &crate::pty::Terminal| t.rows()[1..20].to_vec();
     let before = body(&t);
     release(&fixture);
@@ -127,16 +171,29 @@ fn the_screen_fills_in_the_count_and_the_scorecard_without_moving_the_verdict() 
 fn the_screen_cancels_the_later_tests_for_enter_a_save_or_the_next_step() {
     let fixture = failing_slowly();
     hold_last_test(&fixture, Stub::Hang);
+    // A diagnosis starts with a redraw, so a run that timed out instead of being cancelled would show its count.
+    edit_verdicts(&fixture, |report| report.diagnosis_pending = !report.passed);
     let mut t = crate::pty::Terminal::start(&fixture, (120, 40), &["watch", "02/operate"], &[]);
-    let wait_for_check = |t: &mut crate::pty::Terminal, checks| {
-        t.wait_for("check", |_| fixture.calls() == checks);
-        t.until(&[HEADLINE, "running the other tests"]);
-    };
-    wait_for_check(&mut t, 1);
-    t.press("\r");
-    wait_for_check(&mut t, 2);
-    save(&fixture, OPERATE, "// another answer");
-    t.wait_for("second attempt", |_| attempts(&fixture) == 2);
-    t.press_each(&[("n", "Skipped 02/operate")]);
+    t.until(&[HEADLINE, "running the other tests"]);
+    assert_kills_tests(&fixture, || {
+        t.press("\r");
+        t.wait_for("second check", |_| fixture.calls() == 2);
+    });
+    assert_kills_tests(&fixture, || {
+        save(&fixture, OPERATE, "// another answer");
+        t.wait_for("second attempt", |_| attempts(&fixture) == 2);
+    });
+    assert_kills_tests(&fixture, || t.press_each(&[("n", "Skipped 02/operate")]));
     assert_eq!(attempts(&fixture), 2);
+
+    t.press("q");
+    let output = t.output().replace('\u{a0}', " ");
+    // Each row that is drawn is cleared first.
+    let rows = output.split("\x1b[2K").flat_map(str::lines);
+    let headlines = Vec::from_iter(rows.filter(|row| row.contains("02/operate") && row.contains("tests pass)")));
+    let lacks_count = |row: &&str| row.contains("(… of ");
+    assert!(
+        !headlines.is_empty() && headlines.iter().all(lacks_count),
+        "{headlines:#?}"
+    );
 }

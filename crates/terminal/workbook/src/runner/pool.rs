@@ -1,6 +1,7 @@
 //! Runs test processes in order, a few at a time, under one limit on their total time and output.
 
 use super::process::Process;
+use super::slots::{SLOTS, Slot, Slots};
 use super::time_limit::TimeLimit;
 use super::{MAX_OUTPUT_BYTES, POLL_INTERVAL, RETAINED_BYTES, Ran};
 use anyhow::Result;
@@ -19,9 +20,10 @@ const FINAL_BATCH: usize = 3;
 pub(crate) struct Pool {
     /// These two hold each command's index in `results`.
     queued: VecDeque<(usize, Command)>,
-    running: Vec<(usize, Process)>,
+    running: Vec<(usize, Process, Slot)>,
     results: Vec<Option<Ran>>,
     concurrency: usize,
+    slots: &'static Slots,
     time_limit: TimeLimit,
     printed: Arc<AtomicUsize>,
 }
@@ -33,6 +35,7 @@ impl Pool {
             queued: commands.into_iter().enumerate().collect(),
             running: Vec::new(),
             concurrency: concurrency(),
+            slots: &SLOTS,
             time_limit: TimeLimit::new(timeout),
             printed: Arc::default(),
         }
@@ -57,19 +60,20 @@ impl Pool {
 
     fn poll(&mut self, stop: &dyn Fn() -> bool) -> Result<()> {
         let before = self.running.len();
-        for (index, process) in &mut self.running {
+        for (index, process, _) in &mut self.running {
             self.results[*index] = process.try_finish()?;
         }
-        self.running.retain(|(index, _)| self.results[*index].is_none());
+        self.running.retain(|(index, ..)| self.results[*index].is_none());
         let has_new_result = self.running.len() < before;
         while self.has_room()
+            && let Some(slot) = self.slots.take(self.running.is_empty())
             && let Some((index, command)) = self.queued.pop_front()
         {
             let retained = RETAINED_BYTES / self.results.len();
             self.running
-                .push((index, Process::start(command, &self.printed, retained)?));
+                .push((index, Process::start(command, &self.printed, retained)?, slot));
         }
-        let Some((_, oldest)) = self.running.first() else {
+        let Some((_, oldest, _)) = self.running.first() else {
             return Ok(());
         };
         let timed_out =
@@ -88,7 +92,10 @@ impl Pool {
     }
 
     fn cut_short(&mut self, timed_out: bool) {
-        let killed = self.running.drain(..).map(|(index, process)| (index, process.kill()));
+        let killed = self
+            .running
+            .drain(..)
+            .map(|(index, process, _slot)| (index, process.kill()));
         let unstarted = self.queued.drain(..).map(|(index, _)| (index, Ran::default()));
         for (index, ran) in killed.chain(unstarted) {
             let printed = self.printed.load(Ordering::Relaxed);
@@ -136,6 +143,23 @@ mod tests {
         let scripts = ["true", "exec sleep 600", "exec sleep 600", "true"];
         let mut pool = Pool { concurrency: 2, ..one_at_a_time(&env::temp_dir(), &scripts, TIMEOUT) };
         assert!(!pool.wait_for(3, &|| false).unwrap().timed_out);
+    }
+
+    #[test]
+    fn pools_share_a_cap_but_each_can_run_one_process() {
+        static THREE: Slots = Slots::new(3);
+        let pool = || {
+            let pool = one_at_a_time(&env::temp_dir(), &["exec sleep 600"; 4], TIMEOUT);
+            Pool { concurrency: 4, slots: &THREE, ..pool }
+        };
+        let running = |pool: &mut Pool| {
+            pool.poll(&|| false).unwrap();
+            pool.running.len()
+        };
+        let (mut first, mut second) = (pool(), pool());
+        assert_eq!((running(&mut first), running(&mut second)), (3, 1));
+        drop(first);
+        assert_eq!(running(&mut second), 3);
     }
 
     #[test]

@@ -60,8 +60,10 @@ impl Process {
         let summary = summary(&output);
         // Use the summary, because an answer's output can split the per-test lines.
         let all_pass = summary.is_some_and(|l| l.starts_with("test result: ok") && !l.contains(" 0 passed"));
+        let exited_successfully = status.is_some_and(|s| s.success());
         Ran {
-            passed: status.is_some_and(|s| s.success()) && all_pass,
+            passed: exited_successfully && all_pass,
+            exited_successfully,
             abnormal: status.filter(|_| summary.is_none()).map(describe_exit),
             printed: self.printed.load(Ordering::Relaxed),
             verdicts: read_verdicts(self.verdicts.path()),

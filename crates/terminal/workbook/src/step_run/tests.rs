@@ -144,6 +144,33 @@ fn a_test_that_ends_its_process_is_the_one_that_fails() {
 }
 
 #[test]
+fn a_test_that_prints_an_empty_summary_is_not_mistaken_for_a_missing_one() {
+    let mut step = Step::compile(
+        r#"fn mislead() { eprintln!("running 0 tests\ntest result: ok. 0 passed") }
+        #[test] fn passes() {}
+        #[test] #[cfg(false)] fn absent() {}
+        #[test] fn fails() { mislead(); panic!() }
+        #[test] fn aborts() { mislead(); std::process::abort() }
+        #[test] fn exits() { mislead(); std::process::exit(0) }
+        #[test] fn hangs() { mislead(); loop { std::thread::park() } }"#,
+    );
+    let all = step.tests.clone();
+    let culprits = ["fails", "aborts", "exits", "hangs"];
+    for culprit in culprits {
+        step.skip(&Vec::from_iter(culprits.into_iter().filter(|name| *name != culprit)));
+        if culprit == "hangs" {
+            let run = step.tests.run_with(&step.program, &[], Duration::from_secs(1));
+            assert!(!run.finish(NEVER).unwrap().unwrap().passed());
+        } else {
+            assert_eq!(described(step.finding()).0, culprit);
+        }
+        step.tests = all.clone();
+    }
+    step.skip(&culprits);
+    assert_eq!(step.unchanged_finding(), Finding::Passes { tests: 1, observed: vec![] });
+}
+
+#[test]
 fn printing_changes_a_verdict_only_if_it_never_ends() {
     let mut step = Step::compile(
         r#"#[test] fn endless() { let line = "x".repeat(9999); loop { println!("{line}") } }
